@@ -17,7 +17,7 @@ public record DrainConfig(Optional<Duration> maxGracePeriod, boolean markGone) {
         if (maxGracePeriod
                 .filter(grace -> grace.isNegative() || grace.compareTo(MAX_GRACE_PERIOD) > 0)
                 .isPresent()) {
-            throw new IllegalArgumentException("A grace period lies between 0 s and %d days, but this is %s."
+            throw new IllegalArgumentException("The grace period must be between 0 s and %d days; got %s."
                     .formatted(MAX_GRACE_PERIOD.toDays(), maxGracePeriod.get()));
         }
     }

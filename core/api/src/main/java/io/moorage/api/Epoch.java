@@ -12,7 +12,7 @@ public record Epoch(ClusterId clusterId, long term) {
     public Epoch {
         Objects.requireNonNull(clusterId);
         if (term < 0) {
-            throw new IllegalArgumentException("A term is never negative, but this one is %d.".formatted(term));
+            throw new IllegalArgumentException("The term must not be negative; got %d.".formatted(term));
         }
     }
 }

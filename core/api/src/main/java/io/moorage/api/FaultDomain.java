@@ -9,7 +9,7 @@ public record FaultDomain(String region, String zone) {
     public FaultDomain {
         if (region.isBlank() || zone.isBlank() || region.contains("/") || zone.contains("/")) {
             throw new IllegalArgumentException(
-                    "A fault domain has a region and a zone, both without '/', but these are '%s' and '%s'. Write it like eu/eu-1a."
+                    "A fault domain requires a region and a zone, neither containing '/'; got '%s' and '%s'. Example: eu/eu-1a."
                             .formatted(region, zone));
         }
     }

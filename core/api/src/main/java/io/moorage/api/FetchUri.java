@@ -13,7 +13,7 @@ import java.util.Optional;
 public record FetchUri(String value, boolean executable, boolean extract, Optional<String> outputFile) {
     public FetchUri {
         if (value.isBlank()) {
-            throw new IllegalArgumentException("What is to be fetched has no address. Give one, or leave it out.");
+            throw new IllegalArgumentException("The URI to fetch is empty. Specify a URI or remove the entry.");
         }
         outputFile = outputFile == null ? Optional.empty() : outputFile;
     }

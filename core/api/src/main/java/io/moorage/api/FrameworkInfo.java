@@ -39,11 +39,11 @@ public record FrameworkInfo(
         boolean mayHaveNone = capabilities.contains(FrameworkCapability.MULTI_ROLE);
         if (roles.isEmpty() && !mayHaveNone || Set.copyOf(roles).size() != roles.size()) {
             throw new IllegalArgumentException(
-                    "Framework '%s' must have at least one role and none twice, but has %s.".formatted(name, roles));
+                    "Framework '%s' must have at least one role and no duplicate roles; got %s.".formatted(name, roles));
         }
         if (failoverTimeout.isNegative()) {
             throw new IllegalArgumentException(
-                    "Framework '%s' has the failover timeout %s, which is negative.".formatted(name, failoverTimeout));
+                    "Framework '%s' has a negative failover timeout: %s.".formatted(name, failoverTimeout));
         }
         // What was written before there were principals, terms and profiles leaves them out, and a codec then gives
         // null.
@@ -53,7 +53,7 @@ public record FrameworkInfo(
         terms.putAll(offerTerms == null ? Map.of() : offerTerms);
         offerTerms = Collections.unmodifiableMap(terms);
         if (!roles.containsAll(offerTerms.keySet())) {
-            throw new IllegalArgumentException("Framework '%s' has terms for offers to the roles %s, but is only in %s."
+            throw new IllegalArgumentException("Framework '%s' has offer terms for the roles %s, but subscribes only to %s."
                     .formatted(name, offerTerms.keySet(), roles));
         }
     }

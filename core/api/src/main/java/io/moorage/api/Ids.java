@@ -28,7 +28,7 @@ final class Ids {
         for (int i = 0; i < value.length(); i += Character.charCount(c)) {
             c = value.codePointAt(i);
             if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
-                return "must be Unicode text, but has half a character at position %d".formatted(i);
+                return "must be Unicode text, but has an unpaired surrogate at position %d".formatted(i);
             }
             if (c < ' ' || c == 0x7f || c == '/' || c == '\\') {
                 return "must have no control character, slash or backslash, but has one at position %d".formatted(i);

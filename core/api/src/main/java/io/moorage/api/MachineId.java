@@ -18,14 +18,14 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
         hostname = hostname.map(name -> name.toLowerCase(Locale.ROOT)).filter(name -> !name.isEmpty());
         ip = ip.map(name -> name.toLowerCase(Locale.ROOT)).filter(name -> !name.isEmpty());
         if (hostname.isEmpty() && ip.isEmpty()) {
-            throw new IllegalArgumentException("A machine has a hostname, an ip or both, but this one has neither.");
+            throw new IllegalArgumentException("A machine must have a hostname, an IP address or both.");
         }
         if (hostname.filter(name -> name.length() > CHARACTERS_MAX).isPresent()) {
-            throw new IllegalArgumentException("A hostname has %d characters at most, but this has %d."
+            throw new IllegalArgumentException("A hostname must have at most %d characters; got %d."
                     .formatted(CHARACTERS_MAX, hostname.get().length()));
         }
         if (ip.filter(address -> !ADDRESS.matcher(address).matches()).isPresent()) {
-            throw new IllegalArgumentException("'%s' is no ip address.".formatted(ip.get()));
+            throw new IllegalArgumentException("'%s' is not an IP address.".formatted(ip.get()));
         }
     }
 

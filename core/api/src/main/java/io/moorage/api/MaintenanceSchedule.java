@@ -18,13 +18,13 @@ public record MaintenanceSchedule(List<MaintenanceWindow> windows) {
             for (var machine : window.machines()) {
                 if (!named.add(machine)) {
                     throw new IllegalArgumentException(
-                            "Machine '%s' is named more than once. A machine is in one window.".formatted(machine));
+                            "Machine '%s' is listed more than once. A machine can be in only one window.".formatted(machine));
                 }
             }
         }
         if (named.size() > MACHINES_MAX) {
             throw new IllegalArgumentException(
-                    "A schedule names %d machines at most, but this names %d.".formatted(MACHINES_MAX, named.size()));
+                    "A maintenance schedule must list at most %d machines; got %d.".formatted(MACHINES_MAX, named.size()));
         }
     }
 }

@@ -7,7 +7,7 @@ public record MaintenanceWindow(List<MachineId> machines, Unavailability unavail
     public MaintenanceWindow {
         machines = List.copyOf(machines);
         if (machines.isEmpty()) {
-            throw new IllegalArgumentException("A window names at least one machine, but one names none.");
+            throw new IllegalArgumentException("A maintenance window must list at least one machine.");
         }
     }
 }

@@ -30,7 +30,7 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
         boolean isEmpty = anyOf.stream().anyMatch(SortedMap::isEmpty);
         if (isEmpty || anyOf.size() > SETS_MAX) {
             throw new IllegalArgumentException(
-                    "What is worth an offer is said by at most %d sets of amounts, none of them empty, and not by %s."
+                    "Minimum allocatable resources must be at most %d sets of amounts, none of them empty; got %s."
                             .formatted(SETS_MAX, anyOf));
         }
     }
@@ -48,7 +48,7 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
                 var read = AMOUNT.matcher(amount);
                 if (!read.matches()) {
                     throw new IllegalArgumentException(
-                            "'%s' is no amount of a resource. Write it like cpus:0.01|mem:32."
+                            "'%s' is not a resource amount. Example: cpus:0.01|mem:32."
                                     .formatted(amount.strip()));
                 }
                 set.put(read.group(1), Scalar.of(Double.parseDouble(read.group(2))));

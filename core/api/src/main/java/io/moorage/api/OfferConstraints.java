@@ -22,7 +22,7 @@ public record OfferConstraints(List<Group> groups) {
         int constraints =
                 groups.stream().mapToInt(group -> group.constraints().size()).sum();
         if (constraints > CONSTRAINTS_MAX) {
-            throw new IllegalArgumentException("A role has at most %d offer constraints, but these are %d."
+            throw new IllegalArgumentException("A role can have at most %d offer constraints; got %d."
                     .formatted(CONSTRAINTS_MAX, constraints));
         }
     }
@@ -45,7 +45,7 @@ public record OfferConstraints(List<Group> groups) {
         public Group {
             constraints = List.copyOf(constraints);
             if (constraints.isEmpty()) {
-                throw new IllegalArgumentException("A group of offer constraints has at least one, but one has none.");
+                throw new IllegalArgumentException("An offer constraint group must contain at least one constraint.");
             }
         }
     }
@@ -65,7 +65,7 @@ public record OfferConstraints(List<Group> groups) {
     public record Attribute(String name) implements Selector {
         public Attribute {
             if (name.isEmpty()) {
-                throw new IllegalArgumentException("The attribute of an offer constraint has a name.");
+                throw new IllegalArgumentException("The attribute name of an offer constraint must not be empty.");
             }
         }
 
@@ -172,7 +172,7 @@ public record OfferConstraints(List<Group> groups) {
     private static void requireLength(String text) {
         if (text.length() > TEXT_LENGTH_MAX) {
             throw new IllegalArgumentException(
-                    "A text of an offer constraint has at most %d characters, but one has %d."
+                    "An offer constraint value or pattern must have at most %d characters; got %d."
                             .formatted(TEXT_LENGTH_MAX, text.length()));
         }
     }

@@ -22,12 +22,12 @@ public record OfferSlice(SortedMap<String, Scalar> size, int count) {
         size = Collections.unmodifiableSortedMap(new TreeMap<>(size));
         if (size.isEmpty() || size.values().stream().anyMatch(amount -> amount.thousandths() <= 0)) {
             throw new IllegalArgumentException(
-                    "A slice of an agent has some of at least one resource and nothing below 0.001 of any, but is %s."
+                    "An offer slice must specify at least one resource, and at least 0.001 of each; got %s."
                             .formatted(size));
         }
         if (count < 1 || count > COUNT_MAX) {
             throw new IllegalArgumentException(
-                    "A framework holds 1 to %d slices at a time, but asks for %d.".formatted(COUNT_MAX, count));
+                    "A framework can hold 1 to %d slices at a time; got %d.".formatted(COUNT_MAX, count));
         }
     }
 

@@ -49,7 +49,7 @@ final class OperationRules {
 
     private static Optional<String> named(String verb, Resources resources) {
         return resources.isEmpty()
-                ? Optional.of("Cannot %s nothing. Name some resources.".formatted(verb))
+                ? Optional.of("Cannot %s: no resources were specified.".formatted(verb))
                 : ResourceRules.problem(resources);
     }
 
@@ -62,7 +62,7 @@ final class OperationRules {
                 .or(() -> source.configured().equals(resources.configured())
                         ? Optional.empty()
                         : Optional.of(
-                                "Cannot make '%s' of '%s': only dynamic reservations can change. Name the same amounts in both, with the same static reservation."
+                                "Cannot reserve '%s' from '%s': only dynamic reservations can change. Specify the same amounts and the same static reservation in both."
                                         .formatted(resources, source)));
     }
 
@@ -74,7 +74,7 @@ final class OperationRules {
                 == 1;
         return alike
                 ? Optional.empty()
-                : Optional.of("Cannot change reservations of '%s' together: they differ. Take one operation for each."
+                : Optional.of("Cannot change reservations of '%s' together: they differ. Use one operation for each."
                         .formatted(resources));
     }
 
@@ -84,7 +84,7 @@ final class OperationRules {
                 kind -> kind.reservation()
                         .filter(top -> top.type() == Reservation.Type.DYNAMIC)
                         .isEmpty(),
-                "Cannot " + verb + " '%s': its last reservation is not a dynamic one. Static ones are an agent's own.");
+                "Cannot " + verb + " '%s': its last reservation is not dynamic. Static reservations are configured on the agent.");
     }
 
     private static Optional<String> hasVolume(String verb, Resources resources) {
@@ -98,14 +98,14 @@ final class OperationRules {
         return first(
                 resources,
                 kind -> !kind.persistent(),
-                "Cannot " + verb + " '%s': it is no persistent volume. Give its disk a persistence and a volume.");
+                "Cannot " + verb + " '%s': it is not a persistent volume. Set 'persistence' and 'volume' on its disk.");
     }
 
     private static Optional<String> idTaken(Resources volumes, Resources pool) {
         return volumes.special().stream()
                 .filter(volume -> pool.special().stream().anyMatch(held -> sameVolume(volume.kind(), held.kind())))
                 .findFirst()
-                .map(volume -> "Cannot create '%s': a volume of that persistence id and role is there. Use a new id."
+                .map(volume -> "Cannot create '%s': a volume with that persistence id and role already exists. Use a new id."
                         .formatted(volume));
     }
 
@@ -116,7 +116,7 @@ final class OperationRules {
                 .flatMap(disk -> pool.special().stream()
                         .filter(there -> there.kind().equals(disk.kind()))
                         .map(there ->
-                                "Cannot create a volume of %s MiB on '%s': such a disk is taken whole. Make it of %s MiB."
+                                "Cannot create a volume of %s MiB on '%s': the disk cannot be divided. Set the size to %s MiB."
                                         .formatted(disk.value(), there, there.value())))
                 .findFirst();
     }
@@ -130,21 +130,21 @@ final class OperationRules {
         return first(
                 volumes,
                 kind -> rest.special().stream().anyMatch(left -> left.kind().equals(kind)),
-                "Cannot destroy '%s': it is held more often than that. Wait until no task uses it.");
+                "Cannot destroy '%s': the volume is still in use. Wait until no task uses it.");
     }
 
     private static Optional<String> resizable(String verb, Resource volume, Scalar by) {
         var kind = volume.kind();
         if (!kind.persistent() || kind.shared()) {
-            return Optional.of("Cannot %s '%s': only a persistent volume that is not shared changes its size."
+            return Optional.of("Cannot %s '%s': only a persistent volume that is not shared can be resized."
                     .formatted(verb, volume));
         }
         if (kind.on(kind.disk().flatMap(Disk::withoutVolume), false).indivisible()) {
-            return Optional.of("Cannot %s '%s': its disk is taken whole.".formatted(verb, volume));
+            return Optional.of("Cannot %s '%s': its disk cannot be divided.".formatted(verb, volume));
         }
         if (volume.count() != 1 || by.thousandths() <= 0) {
             return Optional.of(
-                    "Cannot %s '%s' by %s: name one volume and more than nothing.".formatted(verb, volume, by));
+                    "Cannot %s '%s' by %s: specify exactly one volume and a positive amount.".formatted(verb, volume, by));
         }
         return ResourceRules.problem(Resources.NONE.with(volume));
     }
@@ -161,7 +161,7 @@ final class OperationRules {
         var consumed = operation.consumed();
         return pool.contains(consumed)
                 ? Optional.empty()
-                : Optional.of("Cannot %s: it takes %s, but there is only %s."
+                : Optional.of("Cannot %s: the operation requires %s, but %s is available."
                         .formatted(verb, consumed, pool.isEmpty() ? "nothing" : pool));
     }
 

@@ -32,7 +32,7 @@ public record Quota(SortedMap<String, Scalar> guarantees, SortedMap<String, Scal
         amounts.forEach((name, amount) -> {
             Ids.check("The name of a quota's resource", name);
             if (amount.thousandths() < 0 || amount.units() > Scalar.UNITS_MAX) {
-                throw new IllegalArgumentException("A quota's %s of '%s' lies between 0 and %s, but this one is %s."
+                throw new IllegalArgumentException("The quota %s of '%s' must be between 0 and %s; got %s."
                         .formatted(what, name, Scalar.UNITS_MAX, amount));
             }
         });

@@ -22,7 +22,7 @@ public record Reservation(Type type, Role role, Optional<String> principal, Sort
     public Reservation {
         if (role.equals(Role.DEFAULT)) {
             throw new IllegalArgumentException(
-                    "A reservation needs a role, but '*' is everybody's. Name a role, or leave the reservation out.");
+                    "Cannot reserve resources for '*'. Specify another role or omit the reservation.");
         }
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     }

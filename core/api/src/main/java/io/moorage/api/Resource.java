@@ -18,18 +18,18 @@ public record Resource(String name, Value value, ResourceKind kind, int count) i
         requireAmount(name, value);
         if (kind.indivisible() && !(value instanceof Scalar)) {
             throw new IllegalArgumentException(
-                    "Resource '%s%s' is taken whole, so it must be an amount, but is %s.".formatted(name, kind, value));
+                    "Resource '%s%s' cannot be divided, so it must be a scalar; got %s.".formatted(name, kind, value));
         }
         if (count < 1 || (count > 1 && !kind.indivisible())) {
             throw new IllegalArgumentException(
-                    "Resource '%s%s' is counted %d times; only volumes and whole disks are counted."
+                    "Resource '%s%s' has an invalid count of %d; the count must be positive, and only volumes and whole disks can exceed 1."
                             .formatted(name, kind, count));
         }
     }
 
     static void requireAmount(String name, Value value) {
         if (value instanceof Text) {
-            throw new IllegalArgumentException("Resource '%s' is a text; only attributes may be.".formatted(name));
+            throw new IllegalArgumentException("Resource '%s' has a text value; only attributes can have text values.".formatted(name));
         }
         if (value instanceof Scalar scalar && scalar.thousandths() < 0) {
             throw new IllegalArgumentException(

@@ -93,7 +93,7 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
      */
     public ResourceKind pop() {
         if (reservations.isEmpty()) {
-            throw new IllegalArgumentException("A reservation is undone, but there is none.");
+            throw new IllegalArgumentException("Cannot unreserve a resource that has no reservation.");
         }
         return new ResourceKind(reservations.subList(0, reservations.size() - 1), disk, shared, revocable);
     }

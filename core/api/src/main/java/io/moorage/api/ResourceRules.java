@@ -26,7 +26,7 @@ public final class ResourceRules {
     /** Why the bundle makes no sense; empty if it does. */
     public static Optional<String> problem(Resources resources) {
         if (resources.byName().size() + resources.special().size() > RESOURCES_MAX) {
-            return Optional.of("A bundle holds at most %d resources, but this one has %d."
+            return Optional.of("A resource list can contain at most %d resources; got %d."
                     .formatted(
                             RESOURCES_MAX,
                             resources.byName().size() + resources.special().size()));
@@ -46,7 +46,7 @@ public final class ResourceRules {
                             .anyMatch(other -> other.name().equals(resource.name())
                                     && !other.kind().revocable());
             if (mixed) {
-                return Optional.of("Resource '%s' is asked for both revocable and not. Ask for one of them."
+                return Optional.of("Resource '%s' is requested as both revocable and non-revocable. Request only one kind."
                         .formatted(resource.name()));
             }
         }
@@ -58,29 +58,29 @@ public final class ResourceRules {
                 .or(() -> reservations(resource.kind().reservations()))
                 .or(() -> disk(resource))
                 .or(() -> sharing(resource))
-                .map(problem -> "Resource '%s' is not legal: %s.".formatted(shortened(resource.toString()), problem));
+                .map(problem -> "Resource '%s' is invalid: %s.".formatted(shortened(resource.toString()), problem));
     }
 
     private static Optional<String> value(Resource resource) {
         if (!NAME.matcher(resource.name()).matches()) {
-            return Optional.of("its name must be of letters, digits, '_', '.', '-' and '/'");
+            return Optional.of("its name must contain only letters, digits, '_', '.', '-' and '/'");
         }
         return switch (resource.value()) {
             case Scalar scalar -> {
                 if (scalar.units() > Scalar.UNITS_MAX) {
-                    yield Optional.of("it is more than %s".formatted(Scalar.UNITS_MAX));
+                    yield Optional.of("the amount exceeds %s".formatted(Scalar.UNITS_MAX));
                 }
                 yield resource.name().equals(Resources.GPUS) && scalar.thousandths() % 1000 != 0
-                        ? Optional.of("gpus are whole ones")
+                        ? Optional.of("gpus must be a whole number")
                         : Optional.empty();
             }
             case Ranges ranges ->
                 ranges.ranges().size() > RANGES_MAX
-                        ? Optional.of("it has %d ranges, and %d is the most"
+                        ? Optional.of("it has %d ranges (limit %d)"
                                 .formatted(ranges.ranges().size(), RANGES_MAX))
                         : Optional.empty();
             case Value.Items items -> Optional.empty();
-            case Value.Text text -> Optional.of("it is a text");
+            case Value.Text text -> Optional.of("it has a text value");
         };
     }
 
@@ -93,7 +93,7 @@ public final class ResourceRules {
             }
             if (role.equals(above) || !role.within(above)) {
                 return Optional.of(
-                        "its reservation for role '%s' does not refine the one for role '%s'; name a role below"
+                        "its reservation for role '%s' does not refine the one for role '%s'; specify a descendant role"
                                 .formatted(role.value(), above.value()));
             }
         }
@@ -107,15 +107,15 @@ public final class ResourceRules {
         }
         var disk = kind.disk().get();
         if (!resource.name().equals(Resources.DISK) || !(resource.value() instanceof Scalar)) {
-            return Optional.of("only an amount of 'disk' says which disk it is of");
+            return Optional.of("only a scalar 'disk' resource can have disk info");
         }
         if (disk.persistence().isEmpty()
                 && disk.volume().isEmpty()
                 && disk.source().isEmpty()) {
-            return Optional.of("its disk says nothing; leave it out");
+            return Optional.of("its disk info is empty; omit it");
         }
         if (disk.persistence().isPresent() != disk.volume().isPresent()) {
-            return Optional.of("a volume and its persistence come together");
+            return Optional.of("'volume' and 'persistence' must be set together");
         }
         return disk.persistence().flatMap(persistence -> persistence(kind, disk, persistence));
     }
@@ -135,7 +135,7 @@ public final class ResourceRules {
                 .map(Disk.Volume::mode)
                 .filter(Disk.Volume.Mode.RW::equals)
                 .isEmpty()) {
-            return Optional.of("a persistent volume is made to be written; its mode must be RW");
+            return Optional.of("a persistent volume must be writable; its mode must be RW");
         }
         return disk.volume().map(Disk.Volume::containerPath).flatMap(ResourceRules::containerPath);
     }
@@ -145,7 +145,7 @@ public final class ResourceRules {
             return Optional.of("its volume has no container path");
         }
         return path.indexOf('\0') >= 0 || Arrays.asList(path.split("/", -1)).contains("..")
-                ? Optional.of("its container path leads elsewhere; leave '..' out")
+                ? Optional.of("its container path must not contain '..' or a NUL character")
                 : Optional.empty();
     }
 
@@ -155,12 +155,12 @@ public final class ResourceRules {
             return Optional.of("only a persistent volume can be shared");
         }
         if (kind.persistent() && !kind.shared() && resource.count() > 1) {
-            return Optional.of("a volume that is not shared is held once");
+            return Optional.of("a volume that is not shared can be listed only once");
         }
         return kind.revocable()
                         && kind.reservations().stream()
                                 .anyMatch(reservation -> reservation.type() == Reservation.Type.DYNAMIC)
-                ? Optional.of("what is revocable cannot be reserved dynamically")
+                ? Optional.of("revocable resources cannot be reserved dynamically")
                 : Optional.empty();
     }
 
@@ -172,7 +172,7 @@ public final class ResourceRules {
                 .flatMap(Optional::stream)
                 .filter(name -> !seen.add(name))
                 .findFirst()
-                .map("Persistence id and role %s are those of two volumes. Use a new id."::formatted);
+                .map("Two volumes have the same persistence id and role (%s). Use a new id."::formatted);
     }
 
     /** The persistence id and the role that owns it; empty if it is no persistent volume. */

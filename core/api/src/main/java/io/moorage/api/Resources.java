@@ -149,7 +149,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
                 rest.put(name, ValueArithmetic.minus(name, mine, value));
             } else if (value instanceof Scalar) {
                 throw new IllegalArgumentException(
-                        "Resource '%s' must not be negative: %s is taken from nothing.".formatted(name, value));
+                        "Resource '%s' must not be negative: cannot subtract %s from 0.".formatted(name, value));
             }
         });
         return new Resources(rest, SpecialArithmetic.minus(special, other.special));
@@ -336,7 +336,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     public Resources apply(ResourceOperation operation) {
         if (!contains(operation.consumed())) {
             throw new IllegalArgumentException(
-                    "An operation needs %s, but there is only %s.".formatted(operation.consumed(), this));
+                    "The operation requires %s, but only %s is available.".formatted(operation.consumed(), this));
         }
         return minus(operation.consumed()).plus(operation.converted());
     }

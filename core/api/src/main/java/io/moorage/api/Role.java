@@ -15,7 +15,7 @@ public record Role(String value) implements Id {
 
     public Role {
         if (!value.equals("*") && !PATH.matcher(value).matches()) {
-            throw new IllegalArgumentException(("Role '%s' is not legal: give components without white space, control "
+            throw new IllegalArgumentException(("Role '%s' is invalid: use components without whitespace, control "
                             + "characters or '*', none starting with '-' and none '.' or '..', separated by single slashes.")
                     .formatted(value));
         }

@@ -20,7 +20,7 @@ public record RolePriority(int value, boolean preemptible) {
     public RolePriority {
         if (value < MIN || value > MAX) {
             throw new IllegalArgumentException(
-                    "A priority lies between %d and %d, but this one is %d.".formatted(MIN, MAX, value));
+                    "The priority must be between %d and %d; got %d.".formatted(MIN, MAX, value));
         }
     }
 

@@ -49,7 +49,7 @@ final class SpecialArithmetic {
         var slots = slots(left);
         for (var resource : right) {
             if (resource.value() instanceof Scalar && !contains(slots, resource)) {
-                throw new IllegalArgumentException("Resource '%s%s' must not be negative: %s is taken from %s."
+                throw new IllegalArgumentException("Resource '%s%s' must not be negative: cannot subtract %s from %s."
                         .formatted(resource.name(), resource.kind(), resource, left.isEmpty() ? "nothing" : left));
             }
         }

@@ -16,13 +16,13 @@ public record Unavailability(Instant start, Optional<Duration> duration) {
 
     public Unavailability {
         if (duration.filter(Duration::isNegative).isPresent()) {
-            throw new IllegalArgumentException("A duration is not negative, but this is %s.".formatted(duration.get()));
+            throw new IllegalArgumentException("The duration must not be negative; got %s.".formatted(duration.get()));
         }
         if (start.isBefore(EARLIEST)
                 || start.isAfter(LATEST)
                 || duration.filter(time -> time.compareTo(LONGEST) > 0).isPresent()) {
             throw new IllegalArgumentException(
-                    "An unavailability begins between %s and %s and lasts up to %d days, but this is %s, %s."
+                    "An unavailability must start between %s and %s and last at most %d days; got start %s, duration %s."
                             .formatted(
                                     EARLIEST,
                                     LATEST,

@@ -23,7 +23,7 @@ public sealed interface Value {
         public static Scalar of(double units) {
             if (!(Math.abs(units) <= UNITS_MAX)) {
                 throw new IllegalArgumentException(
-                        "A scalar lies between -%1$s and %1$s, but this one is %2$s.".formatted(UNITS_MAX, units));
+                        "A scalar must be between -%1$s and %1$s; got %2$s.".formatted(UNITS_MAX, units));
             }
             return new Scalar(Math.round(units * 1000));
         }
@@ -86,7 +86,7 @@ public sealed interface Value {
         public Range {
             if (begin < 0 || end < begin || end > Integer.MAX_VALUE) {
                 throw new IllegalArgumentException(
-                        "A range goes from 0 or more up to its end, but this one goes from %d to %d."
+                        "A range must satisfy 0 <= begin <= end <= 2147483647; got %d to %d."
                                 .formatted(begin, end));
             }
         }

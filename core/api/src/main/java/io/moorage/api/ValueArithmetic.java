@@ -113,7 +113,7 @@ final class ValueArithmetic {
     }
 
     private static IllegalArgumentException shapes(String name, Value left, Value right) {
-        return new IllegalArgumentException("Resource '%s' has two shapes: %s and %s. Give it one."
+        return new IllegalArgumentException("Resource '%s' has two value types: %s and %s. Use only one."
                 .formatted(
                         name, left.getClass().getSimpleName(), right.getClass().getSimpleName()));
     }

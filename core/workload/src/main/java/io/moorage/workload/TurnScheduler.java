@@ -86,7 +86,7 @@ public abstract class TurnScheduler implements Scheduler {
         var id = rest.substring(rest.indexOf('/') + 1); // the first segment is the plugin
         return waiting(turn, id)
                 .map(work -> Answer.json(200, work))
-                .orElseGet(() -> Answer.message(404, "Nothing of id '%s' is known here.".formatted(id)));
+                .orElseGet(() -> Answer.message(404, "No workload with id '%s' exists.".formatted(id)));
     }
 
     private Response answered(Turn turn, Request request) {

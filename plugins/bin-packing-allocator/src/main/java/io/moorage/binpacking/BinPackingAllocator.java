@@ -41,7 +41,7 @@ public final class BinPackingAllocator implements SnapshotAllocator {
     public Optional<LeftReason> whyLeft(AllocationSnapshot snapshot, OfferableAgent agent, Claimant claimant) {
         if (claimant.offersHeld() >= OFFERS_AT_ONCE) {
             return Optional.of(new LeftReason(
-                    "agents are filled one by one, so framework '%s' is offered the next when it has answered the %d that it has in role '%s'"
+                    "agents are filled one at a time, so framework '%s' gets its next offer after it responds to its outstanding offers (%d) in role '%s'"
                             .formatted(
                                     claimant.frameworkId().value(),
                                     claimant.offersHeld(),

@@ -127,7 +127,7 @@ final class EverywhereScheduler implements Scheduler {
                 left = left.minus(needs);
                 launches.add(launch(name, entry.getValue(), offer, delivery, calls));
             } else if (now) { // for whoever asks why it does not run there
-                var reason = "needs %s, offered are %s".formatted(needs, left);
+                var reason = "needs %s, but the offer has %s".formatted(needs, left);
                 waits.put(place, Wait.forRoom(reason, delivery.now()));
             }
         }
@@ -194,15 +194,15 @@ final class EverywhereScheduler implements Scheduler {
                 jobs.remove(name);
                 calls.add(new Delete("job:" + name));
                 end(name, calls);
-                yield answer(200, "Job '" + name + "' ends."); // leaves after the commit, as every answer does
+                yield answer(200, "Job '" + name + "' was deleted; its tasks are being killed."); // leaves after the commit, as every answer does
             }
-            default -> answer(405, "GET lists the jobs; GET, PUT and DELETE of a name show, make and end one.");
+            default -> answer(405, "Method not allowed. Use GET to list jobs, or GET, PUT or DELETE with a job name.");
         };
     }
 
     private Response put(String name, Blob body, List<SchedulerCall> calls) {
         if (jobs.size() >= JOBS_MAX && !jobs.containsKey(name)) {
-            return answer(409, "There are " + JOBS_MAX + " jobs, and no more are taken. Delete one.");
+            return answer(409, "The limit of " + JOBS_MAX + " jobs has been reached. Delete a job first.");
         }
         try {
             var job = Job.of(name, body);

@@ -18,7 +18,7 @@ record Job(String command, double cpus, double mem) {
     /** Checked here, so that a wrong job cannot exist. A field that was left out is null or 0. */
     Job {
         if (command == null || command.isBlank() || !(cpus > 0) || !(mem > 0)) {
-            throw new IllegalArgumentException("A job needs a command, and more than 0 cpus and MiB of mem.");
+            throw new IllegalArgumentException("A job needs a command and positive values for cpus and mem (MiB).");
         }
         Resources.of(cpus, mem, 0); // refuses what no machine can have
     }
@@ -31,7 +31,7 @@ record Job(String command, double cpus, double mem) {
     static Job of(String name, Blob json) {
         if (!name.matches("[a-z0-9-]{1,63}")) { // a dot would end it within a task's id
             throw new IllegalArgumentException(
-                    "A name has 1 to 63 of the characters a-z, 0-9 and '-', not '%s'.".formatted(name));
+                    "A job name must have 1 to 63 characters from a-z, 0-9 and '-'; got '%s'.".formatted(name));
         }
         try {
             var job = JSON.readValue(json.toUtf8(), Job.class);

@@ -371,7 +371,7 @@ public final class SchedulerHost {
     public void advance(Duration duration) {
         var end = now.plus(duration);
         for (int fired = 0; ; fired++) {
-            assertThat(fired).as("timers do not go round in circles").isLessThan(20_000);
+            assertThat(fired).as("timers must not fire in an endless loop").isLessThan(20_000);
             var due = timers.entrySet().stream()
                     .filter(timer -> !timer.getValue().isAfter(end))
                     .min(Map.Entry.comparingByValue());
@@ -497,7 +497,7 @@ public final class SchedulerHost {
         try {
             return codec.decode(codec.encode(message));
         } catch (CodecException e) {
-            throw new AssertionError("Cannot cross the boundary: " + message, e);
+            throw new AssertionError("Cannot serialize and deserialize: " + message, e);
         }
     }
 
@@ -535,7 +535,7 @@ public final class SchedulerHost {
         calls.addAll(batch.calls());
         if (event instanceof SchedulerEvent.Offers) {
             assertThat(offers)
-                    .as("every offer is answered in the batch that brings it")
+                    .as("every offer is accepted or declined in the turn that delivers it")
                     .isEmpty();
         }
         voidOffers = false;
@@ -592,7 +592,7 @@ public final class SchedulerHost {
         for (var operation : accept.operations()) {
             for (var info : ((Launch) operation).tasks()) {
                 assertThat(put)
-                        .as("task %s is put beside its accept", info.taskId())
+                        .as("task %s is stored in the batch that launches it", info.taskId())
                         .anyMatch(key -> key.endsWith(":" + info.taskId().value()));
                 assertThat(left.contains(info.resources()))
                         .as("%s in %s", info.resources(), left)

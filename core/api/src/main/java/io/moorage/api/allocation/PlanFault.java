@@ -9,18 +9,18 @@ import io.moorage.api.Experimental;
  */
 @Experimental(since = "0.1")
 public enum PlanFault {
-    UNKNOWN_AGENT("nothing is free of such an agent"),
-    UNKNOWN_CLAIMANT("no framework has such a role"),
+    UNKNOWN_AGENT("the agent is unknown or has no free resources"),
+    UNKNOWN_CLAIMANT("the framework is unknown or is not subscribed to that role"),
     NOT_WANTED("the framework wants no offers in that role"),
-    BARRED("a rule or the framework's own constraints keep it from the agent"),
-    ENOUGH_OFFERS("the framework holds as many unanswered offers as it may"),
-    NOT_FREE("so much is not free of the agent, or the row before took it"),
-    OTHERS_RESERVATION("some of it is reserved to another role"),
-    UNKNOWN_KIND("some of it is revocable or shared, and the framework has not said that it can deal with that"),
-    OVER_QUOTA("a limit of the role, or what others are guaranteed, does not allow it"),
-    OTHER_SIZE("the framework wants offers of another size"),
-    BELOW_MINIMUM("it is too little to be worth an offer"),
-    REFUSED("the framework has refused it");
+    BARRED("a rule or the framework's offer constraints exclude the agent"),
+    ENOUGH_OFFERS("the framework has reached its limit of outstanding offers"),
+    NOT_FREE("the resources are not free on the agent, or an earlier row granted them"),
+    OTHERS_RESERVATION("some of the resources are reserved for another role"),
+    UNKNOWN_KIND("some of the resources are revocable or shared, and the framework lacks the required capability"),
+    OVER_QUOTA("the grant would violate the role's quota limit or another role's guarantee"),
+    OTHER_SIZE("the framework requested offers of a different size"),
+    BELOW_MINIMUM("the resources are below the minimum offer size"),
+    REFUSED("the framework has declined these resources");
 
     private final String sentence;
 

@@ -117,7 +117,7 @@ public sealed interface SchedulerCall {
         public Put {
             if (key.isEmpty() || key.length() > KEY_LENGTH_MAX || value.length() > VALUE_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "A key has 1 to %d characters and a value at most %d bytes, but these have %d and %d."
+                        "A key must have 1 to %d characters and a value at most %d bytes; got lengths %d and %d."
                                 .formatted(KEY_LENGTH_MAX, VALUE_BYTES_MAX, key.length(), value.length()));
             }
         }

@@ -57,8 +57,8 @@ public final class JsonText {
 
     /** The parser also says how a programmer would allow it, which is no help to who wrote the document. */
     private static String withoutParserAdvice(String message) {
-        return message.replaceFirst("(?s): enable `.*", " is none of it")
-                .replaceFirst("(?s) allowed \\(.*", " allowed: nest it less deeply")
+        return message.replaceFirst("(?s): enable `.*", " is not allowed")
+                .replaceFirst("(?s) allowed \\(.*", " allowed: reduce the nesting depth or length")
                 .replaceFirst("(?s) \\(from `.*", "");
     }
 
@@ -66,7 +66,7 @@ public final class JsonText {
         try {
             return MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("A tree of ours cannot be printed.", e);
+            throw new IllegalStateException("Cannot serialize the JSON tree.", e);
         }
     }
 }

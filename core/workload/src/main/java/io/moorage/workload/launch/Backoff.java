@@ -38,7 +38,10 @@ public record Backoff(Duration delay, Instant notBefore, int failures) {
     public Verdict decide(Instant now) {
         return due(now)
                 ? Verdict.YES
-                : new Verdict.Wait("The next try is in %.1f s, after %d failures in a row; each waits longer."
-                        .formatted(Duration.between(now, notBefore).toMillis() / 1000.0, failures));
+                : new Verdict.Wait("The next attempt is in %.1f s, after %d %s; the delay grows with each failure."
+                        .formatted(
+                                Duration.between(now, notBefore).toMillis() / 1000.0,
+                                failures,
+                                failures == 1 ? "failure" : "failures in a row"));
     }
 }

@@ -24,7 +24,7 @@ public final class RoleUse {
 
     /** What to say where there is none. */
     public static String noRoom(Role role) {
-        return "Work here is in %d roles already, as many as there may be. Put it in one of them, or remove all that is in one, before there is any in '%s'."
+        return "The framework has reached its limit of %d roles. Use an existing role, or remove all workloads from one before using '%s'."
                 .formatted(ROLES_MAX, role.value());
     }
 

@@ -72,7 +72,7 @@ public final class AgentOffer {
                 ? task.resources()
                 : claim.usable(left)
                         .find(task.resources())
-                        .orElseThrow(() -> new IllegalArgumentException("Task '%s' needs %s, but of %s is left %s."
+                        .orElseThrow(() -> new IllegalArgumentException("Task '%s' needs %s, but agent '%s' has only %s left."
                                 .formatted(
                                         task.taskId().value(),
                                         task.resources(),

@@ -43,7 +43,7 @@ public final class ScalarDecider<W> implements Decider<W> {
                 ? Verdict.YES
                 : new Verdict.No(
                         reason,
-                        "agent '%s' offers %s, %s are needed"
+                        "agent '%s' offers %s, but the task needs %s"
                                 .formatted(offer.agentId().value(), unit.formatted(new Scalar(free)), need),
                         1 - (double) free / need.thousandths());
     }

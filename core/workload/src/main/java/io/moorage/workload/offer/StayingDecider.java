@@ -18,7 +18,7 @@ public final class StayingDecider<W> implements Decider<W> {
         return offer.leaving()
                 .<Verdict>map(unavailable -> new Verdict.No(
                         Verdict.Reason.MAINTENANCE,
-                        "the machine of agent '%s' is maintained %s, and nothing begins there from %d minutes before"
+                        "agent '%s' is scheduled for maintenance %s; launches stop %d minutes before the window"
                                 .formatted(offer.agentId().value(), unavailable, AgentOffer.SOON.toMinutes())))
                 .orElse(Verdict.YES);
     }

@@ -73,11 +73,11 @@ public final class StateReader {
     public static void refuseNewer(String key, int version, int known) {
         if (version > known) {
             throw new NewerVersionException(
-                    "Record '%s' has version %d, this plugin reads up to %d. Install the newer plugin again, or restore an older state."
+                    "Record '%s' has version %d, but this plugin reads up to version %d. Reinstall the newer plugin or restore an older state."
                             .formatted(key, version, known));
         }
         if (version < 1) {
-            throw new IllegalArgumentException("it is no record of ours");
+            throw new IllegalArgumentException("the record has no valid version");
         }
     }
 

@@ -43,6 +43,6 @@ public final class StoredJson {
     }
 
     private static IllegalArgumentException absent(String name) {
-        return new IllegalArgumentException("'%s' is absent".formatted(name));
+        return new IllegalArgumentException("'%s' is missing".formatted(name));
     }
 }

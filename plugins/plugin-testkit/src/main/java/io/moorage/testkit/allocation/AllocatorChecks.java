@@ -29,7 +29,7 @@ final class AllocatorChecks {
             var fresh = allocators.get().plan(RandomSnapshots.snapshot(seed));
             if (!plan.equals(again) || !plan.equals(fresh)) {
                 throw new AssertionError(
-                        "Equal snapshots give unequal plans (seed %d): %s, then %s, and a new allocator %s."
+                        "Equal snapshots produced different plans (seed %d): first %s, then %s, and from a new allocator %s."
                                 .formatted(seed, plan, again, fresh));
             }
         }
@@ -45,12 +45,12 @@ final class AllocatorChecks {
             rows += plan.size();
             for (var mistake : PlanDraft.mistakes(snapshot, plan)) {
                 if (looked.contains(mistake.fault())) {
-                    throw new AssertionError("A plan is faulty (seed %d): %s.".formatted(seed, mistake));
+                    throw new AssertionError("Invalid plan (seed %d): %s.".formatted(seed, mistake));
                 }
             }
         }
         if (rows == 0) {
-            throw new AssertionError("Of %d snapshots no plan grants anything.".formatted(SEEDS));
+            throw new AssertionError("The allocator granted nothing in any of %d snapshots.".formatted(SEEDS));
         }
     }
 
@@ -68,7 +68,7 @@ final class AllocatorChecks {
                     if (reason.filter(LeftReason::untilAnswered).isPresent()
                             && allocator.plan(answered(snapshot, claimant)).isEmpty()) {
                         throw new AssertionError(
-                                "Framework '%s' was to answer its offers to get more, and gets nothing then (seed %d): %s."
+                                "Framework '%s' received nothing after responding to its offers, although whyLeft set untilAnswered (seed %d): %s."
                                         .formatted(
                                                 claimant.frameworkId().value(),
                                                 seed,

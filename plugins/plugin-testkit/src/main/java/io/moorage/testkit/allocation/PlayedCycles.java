@@ -112,7 +112,7 @@ final class PlayedCycles {
         player.inVain = got ? 0 : player.inVain + (could ? 1 : 0);
         if (player.inVain > bound) {
             throw new AssertionError(
-                    "Framework '%s' starves (seed %d): in %d cycles it could have had something and got nothing, with %d claimants and %d agents."
+                    "Framework '%s' is starved (seed %d): it was eligible for an offer in %d cycles and received none (claimants: %d, agents: %d)."
                             .formatted(player.id().value(), seed, player.inVain, players.size(), agents.size()));
         }
     }
@@ -121,7 +121,7 @@ final class PlayedCycles {
         var player = players.stream()
                 .filter(one -> one.id().equals(grant.frameworkId()))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("Nobody is '%s'.".formatted(grant.frameworkId())));
+                .orElseThrow(() -> new AssertionError("The plan refers to unknown framework '%s'.".formatted(grant.frameworkId())));
         player.offers++;
         switch (player.answer) {
             case USES -> use(player, grant, 2);

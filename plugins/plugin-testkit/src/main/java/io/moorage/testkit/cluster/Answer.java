@@ -18,7 +18,7 @@ public record Answer(int status, String body) {
         try {
             return MAPPER.readTree(body);
         } catch (JsonProcessingException e) {
-            throw new AssertionError("The answer %d is no JSON: %s".formatted(status, body), e);
+            throw new AssertionError("The response (status %d) is not JSON: %s".formatted(status, body), e);
         }
     }
 }

@@ -19,7 +19,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
 
     /** Each host whose agent is up runs that many tasks, reachable or not; a host without an agent is not looked at. */
     public ClusterAssert runsOnEachAgent(int count) {
-        return runsOnEachAgent(count, "tasks", task -> true);
+        return runsOnEachAgent(count, count == 1 ? "task" : "tasks", task -> true);
     }
 
     /** The same of the tasks of one name. */
@@ -35,7 +35,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
                 wrong.put(agent.name(), tasks);
             }
         }
-        return wrong.isEmpty() ? this : fail("Each agent shall run %d %s, but %s.".formatted(count, what, told(wrong)));
+        return wrong.isEmpty() ? this : fail("Expected each agent to run %d %s, but %s.".formatted(count, what, told(wrong)));
     }
 
     private static String told(Map<String, List<RunningTask>> wrong) {
@@ -50,7 +50,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
 
     public ClusterAssert runsNothing() {
         var tasks = actual.tasks();
-        return tasks.isEmpty() ? this : fail("Nothing shall run, but %s does.".formatted(tasks));
+        return tasks.isEmpty() ? this : fail("Expected no running tasks, but found %s.".formatted(tasks));
     }
 
     /** Whatever runs is named by what the scheduler has put, so that its next incarnation knows of it. */
@@ -60,8 +60,8 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
                 .toList();
         return orphans.isEmpty()
                 ? this
-                : fail(("%s run, but nothing that the scheduler has put names them: it will never end them. Kill what"
-                                + " reports and is not known, and after Recovered ask for all: Reconcile(List.of()).")
+                : fail(("Running tasks %s are missing from the stored state, so the scheduler will never kill them. Kill unknown"
+                                + " tasks when their updates arrive, and send Reconcile(List.of()) after Recovered.")
                         .formatted(orphans));
     }
 
@@ -70,7 +70,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
         var leaks = actual.endedTasks().stream().filter(actual::isNamed).toList();
         return leaks.isEmpty()
                 ? this
-                : fail("%s have ended, but what the scheduler has put still names them, and grows for ever: Delete it."
+                : fail("Terminated tasks %s are still in the stored state, which will grow without limit. Delete their entries."
                         .formatted(leaks));
     }
 

@@ -39,7 +39,7 @@ final class ClusterExtension
         var scheduler = AnnotationSupport.findAnnotation(
                         context.getRequiredTestClass(), SchedulerTest.class, context.getEnclosingTestClasses())
                 .orElseThrow(() -> new ExtensionConfigurationException(
-                        "Which scheduler shall the cluster host? Say @SchedulerTest(YourFactory.class) above class %s."
+                        "No scheduler is configured. Add @SchedulerTest(YourFactory.class) to class %s."
                                 .formatted(context.getRequiredTestClass().getSimpleName())));
         SchedulerFactory factory = ReflectionSupport.newInstance(scheduler.value());
         Long seed = context.getStore(OURS).get(SEED, Long.class);

@@ -55,12 +55,12 @@ final class SchedulerWatch {
     }
 
     Batch on(Delivery delivery) {
-        broken.tell("scheduler hears " + EventText.of(delivery.event()));
+        broken.tell("scheduler receives " + EventText.of(delivery.event()));
         hear(delivery.event(), delivery.now());
         var batch = decide(delivery);
         batch.calls().forEach(this::keep);
         batch.calls().forEach(call -> {
-            broken.tell("scheduler says  " + EventText.of(call));
+            broken.tell("scheduler sends " + EventText.of(call));
             check(call);
         });
         owed(delivery.now());
@@ -73,7 +73,7 @@ final class SchedulerWatch {
         } catch (RuntimeException e) {
             var stack = new StringWriter();
             e.printStackTrace(new PrintWriter(stack));
-            throw broken.rule("On %s the scheduler threw, and a master loses the event to it: %s"
+            throw broken.rule("The scheduler threw an exception on %s; a master would not redeliver the event: %s"
                     .formatted(delivery.event().getClass().getSimpleName(), stack));
         }
     }
@@ -128,7 +128,7 @@ final class SchedulerWatch {
                 sum = sum.plus(open.what().resources());
             } else if (!rescinded.contains(id)) {
                 throw broken.rule(
-                        "Offer '%s' is answered, but it was answered before or never made. Answer each offer once."
+                        "Offer '%s' is unknown or was already accepted or declined. Respond to each offer once."
                                 .formatted(id.value()));
             }
         }
@@ -139,18 +139,18 @@ final class SchedulerWatch {
         var id = task.taskId().value();
         if (!live.add(id)) {
             throw broken.rule(
-                    "Task '%s' is launched twice. Give each launch an id of its own, made from the delivery's entropy."
+                    "Task '%s' was launched twice. Give each launch a unique id derived from the delivery's entropy."
                             .formatted(id));
         }
         launched.put(id, task.name());
         if (!names(state, id)) {
             throw broken.rule(
-                    ("Task '%s' is launched, but nothing that was put names it: a scheduler that is made anew does not"
+                    ("Task '%s' was launched but is missing from the stored state: a restarted scheduler would not"
                                     + " know that it runs. Put its id in the batch that launches it.")
                             .formatted(id));
         }
         if (!left.contains(task.resources())) {
-            throw broken.rule("Task '%s' needs %s, but of the offers that are accepted for it %s is left."
+            throw broken.rule("Task '%s' needs %s, but the accepted offers have %s left."
                     .formatted(id, task.resources(), left.isEmpty() ? "nothing" : left));
         }
         return left.minus(task.resources());
@@ -167,8 +167,8 @@ final class SchedulerWatch {
         for (var open : offers.values()) {
             if (open.since().plus(PATIENCE).isBefore(now)) {
                 throw broken.rule(
-                        ("Offer '%s' of '%s' with %s has had no answer for %s, and nobody else can use what it holds. Answer"
-                                        + " each offer with Accept or Decline, best in the batch that brings it.")
+                        ("Offer '%s' of '%s' with %s has been outstanding for %s, which blocks other frameworks. Respond to"
+                                        + " each offer with Accept or Decline, preferably in the turn that delivers it.")
                                 .formatted(
                                         open.what().id().value(),
                                         open.what().hostname(),
@@ -179,7 +179,7 @@ final class SchedulerWatch {
         for (var open : updates.values()) {
             if (open.since().plus(PATIENCE).isBefore(now)) {
                 throw broken.rule(
-                        "%s of task '%s' has not been acknowledged for %s, and the agent says it again and again. Acknowledge it."
+                        "%s of task '%s' has not been acknowledged for %s, so the agent keeps resending it. Acknowledge the update."
                                 .formatted(
                                         open.what().state(),
                                         open.what().taskId().value(),

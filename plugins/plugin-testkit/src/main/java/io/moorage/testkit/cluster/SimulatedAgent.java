@@ -34,7 +34,7 @@ public final class SimulatedAgent {
     /** The network to it is cut until {@link #comeBack}, long enough for the master to give it up. Its tasks run on. */
     public void lose() {
         cutOff();
-        cluster.advanceUntil("the master gives " + name() + " up", () -> cluster.isUnreachable(this));
+        cluster.advanceUntil("the master marks " + name() + " unreachable", () -> cluster.isUnreachable(this));
     }
 
     /** The network is there again and the agent's process runs: time passes until the master knows it again. */

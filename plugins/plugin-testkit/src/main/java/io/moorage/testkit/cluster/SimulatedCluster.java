@@ -91,7 +91,7 @@ public final class SimulatedCluster {
 
     public SimulatedAgent addAgent(String name, Resources resources, Map<String, String> attributes) {
         if (agents.stream().anyMatch(agent -> agent.name().equals(name))) {
-            throw new IllegalArgumentException("There is an agent '%s' already.".formatted(name));
+            throw new IllegalArgumentException("Agent '%s' already exists.".formatted(name));
         }
         var texts = new TreeMap<String, Value>();
         attributes.forEach((key, value) -> texts.put(key, new Value.Text(value)));
@@ -157,7 +157,7 @@ public final class SimulatedCluster {
         var since = now();
         for (var before = picture(); !ready() || since.plus(QUIET).isAfter(now()); ) {
             if (now().isAfter(end)) {
-                throw broken("It does not settle within %s: tasks or what the scheduler puts go on changing."
+                throw broken("The cluster did not settle within %s: tasks or the scheduler's stored state keep changing."
                         .formatted(SETTLE_MAX));
             }
             advance(STEP);
@@ -268,7 +268,7 @@ public final class SimulatedCluster {
         var parts = pathAndQuery.split("\\?", 2);
         if (scheduler.describe().pathPrefixes().stream()
                 .noneMatch(prefix -> parts[0].equals(prefix) || parts[0].startsWith(prefix + "/"))) {
-            return new Answer(404, "No plugin answers '%s'.".formatted(parts[0]));
+            return new Answer(404, "No plugin serves '%s'.".formatted(parts[0]));
         }
         var request = new Request(
                 method,
@@ -278,12 +278,12 @@ public final class SimulatedCluster {
                 Blob.utf8(body));
         var answer = new AtomicReference<Answer>();
         if (!cluster.request(PLUGIN, request, response -> answer.set(Answer.of(response)))) {
-            return new Answer(503, "The scheduler does not run.");
+            return new Answer(503, "The scheduler is not running.");
         }
         for (var end = now().plus(ANSWER_MAX); answer.get() == null && now().isBefore(end); ) {
             advance(Duration.ofMillis(10));
         }
-        return Optional.ofNullable(answer.get()).orElse(new Answer(504, "No answer within %s.".formatted(ANSWER_MAX)));
+        return Optional.ofNullable(answer.get()).orElse(new Answer(504, "No response within %s.".formatted(ANSWER_MAX)));
     }
 
     private static Map<String, List<String>> query(String text) {
@@ -327,7 +327,7 @@ public final class SimulatedCluster {
         return cluster.master().image().decided().agents().values().stream()
                 .filter(admitted -> admitted.hostname().equals(agent.name()))
                 .findFirst()
-                .orElseThrow(() -> broken("Agent '%s' has not registered yet. Let time pass.".formatted(agent.name())))
+                .orElseThrow(() -> broken("Agent '%s' has not registered yet. Call advance() or settle() first.".formatted(agent.name())))
                 .id();
     }
 
@@ -349,7 +349,7 @@ public final class SimulatedCluster {
         var lines = cluster.world().traceLines();
         var last = lines.subList(Math.max(0, lines.size() - STORY_LINES), lines.size());
         var what = String.valueOf(thrown.getMessage()).split("\nSeed ", 2)[0].strip();
-        return "%s%nSeed %d at %s. To see it again: %s%nThe last events, in seconds:%n%s"
+        return "%s%nSeed %d at %s. To reproduce: %s%nThe last events (times in seconds):%n%s"
                 .formatted(what, seed(), now(), again, String.join(System.lineSeparator(), last));
     }
 }

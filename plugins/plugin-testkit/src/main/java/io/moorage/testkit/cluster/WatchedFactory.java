@@ -38,14 +38,14 @@ final class WatchedFactory implements SchedulerFactory {
 
     @Override
     public Scheduler create(Start start) {
-        broken.tell("scheduler: is made from %d entries".formatted(start.state().size()));
+        broken.tell("scheduler created (stored entries: %d)".formatted(start.state().size()));
         try {
             var watch =
                     new SchedulerWatch(factory.create(STARTS.decode(STARTS.encode(start))), start, broken, launched);
             current = Optional.of(watch);
             return watch::on;
         } catch (CodecException e) {
-            throw broken.rule("The start does not survive its bytes: " + e.getMessage());
+            throw broken.rule("Cannot serialize and deserialize Start: " + e.getMessage());
         }
     }
 
