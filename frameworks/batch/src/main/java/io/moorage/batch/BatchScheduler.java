@@ -29,7 +29,7 @@ final class BatchScheduler extends TurnScheduler {
         engine.state()
                 .setAside()
                 .forEach((key, why) -> LOG.log(
-                        Level.WARNING, "Record ''{0}'' is set aside: {1}. Put it right or remove its job.", key, why));
+                        Level.WARNING, "Skipping stored record ''{0}'': {1}. Repair the record or remove its job.", key, why));
     }
 
     @Override
@@ -49,7 +49,7 @@ final class BatchScheduler extends TurnScheduler {
 
     @Override
     protected Response failure() {
-        return Answer.message(500, "The batch framework failed on this request; its log says how.");
+        return Answer.message(500, "Internal error in the batch framework. See the log for details.");
     }
 
     @Override

@@ -38,7 +38,7 @@ final class CronScheduler extends TurnScheduler {
                 .quarantine()
                 .forEach((key, why) -> LOG.log(
                         Level.WARNING,
-                        "Record ''{0}'' cannot be read and is left alone: {1}. Put it right or delete its job.",
+                        "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its job.",
                         key,
                         why));
     }

@@ -31,7 +31,7 @@ final class ServiceScheduler extends TurnScheduler {
                 .quarantine()
                 .forEach((key, why) -> LOG.log(
                         Level.WARNING,
-                        "Record ''{0}'' cannot be read and is left alone: {1}. Put it right or delete its app.",
+                        "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.",
                         key,
                         why));
     }
@@ -57,7 +57,7 @@ final class ServiceScheduler extends TurnScheduler {
 
     @Override
     protected Response failure() {
-        return Answer.message(500, "The service framework failed on this request; its log says how.");
+        return Answer.message(500, "Internal error in the service framework. See the log for details.");
     }
 
     @Override

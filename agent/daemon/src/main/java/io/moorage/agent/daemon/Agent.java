@@ -193,11 +193,11 @@ public final class Agent implements AutoCloseable {
         old.start();
         // A link that answers pings for a loop that is dead would keep the master from acting.
         var unused = loop.ended().thenAccept(sentence -> {
-            LOG.warn("The agent in '{}' has ended: {}", settings.dataDirectory(), sentence);
+            LOG.warn("The agent in '{}' stopped: {}", settings.dataDirectory(), sentence);
             link.close();
         });
         LOG.info(
-                "Agent '{}' on {}:{} has {}.",
+                "Agent '{}' started on {}:{} with resources {}.",
                 loop.image().agentId().map(id -> id.value()).orElse("(new)"),
                 settings.http().host(),
                 http.port(),
@@ -234,7 +234,7 @@ public final class Agent implements AutoCloseable {
     private void offer(AgentInput input) {
         if (!loop.offer(input)) {
             LOG.warn(
-                    "The agent's mailbox is full: {} is not heard.",
+                    "The agent event queue is full; dropping {}.",
                     input.getClass().getSimpleName());
         }
     }
@@ -243,7 +243,7 @@ public final class Agent implements AutoCloseable {
         switch (output) {
             case AgentOutput.Journal journal ->
                 throw new IllegalStateException(
-                        "The loop writes the journal itself, but passed on %s.".formatted(journal));
+                        "Journal output must be handled by the agent loop, but %s was forwarded.".formatted(journal));
             case AgentOutput.Send send -> {
                 history.told(loop.image(), send.message());
                 link.send(send.linkId(), send.message());
@@ -293,7 +293,7 @@ public final class Agent implements AutoCloseable {
             try {
                 closers.pop().close();
             } catch (Exception e) {
-                LOG.warn("Something did not close well.", e);
+                LOG.warn("Failed to close an agent component.", e);
             }
         }
     }

@@ -49,7 +49,7 @@ final class AgentIdentity {
         present = Identity.read(file);
         if (!clock.instant().isBefore(present.expires())) {
             throw new IOException(
-                    "The certificate of this agent expired at %s: it was away for too long to get the next one. Join again with a new token: 'moor agent join TOKEN'."
+                    "The agent certificate expired at %s because the agent was offline too long to renew it. Rejoin with a new token: 'moor agent join TOKEN'."
                             .formatted(present.expires()));
         }
         var options = new HttpClientOptions().setVerifyHost(false).setConnectTimeout(5_000);
@@ -74,7 +74,7 @@ final class AgentIdentity {
     KeyCertOptions keysFor(String host) throws IOException {
         if (!present.names(host)) {
             throw new IOException(
-                    "The agent may not listen on %s: its certificate does not name that address. It names the one from which the agent joined, unless that is a master's. Listen there, or on loopback."
+                    "Cannot listen on %s: the agent certificate does not cover that address. It covers the address the agent joined from, unless that address belongs to a master. Listen on the covered address or on loopback."
                             .formatted(host));
         }
         return KeyCertOptions.wrap(new IdentityKeys(() -> present));
@@ -91,9 +91,9 @@ final class AgentIdentity {
             client.request(HttpMethod.POST, master.port(), master.host(), RENEWAL)
                     .compose(request -> send(request, body))
                     .compose(answer -> vertx.executeBlocking(() -> keep(key, answer)))
-                    .onSuccess(renewed -> LOG.info("This agent's certificate is renewed until {}.", renewed.expires()))
+                    .onSuccess(renewed -> LOG.info("Renewed the agent certificate; valid until {}.", renewed.expires()))
                     .onFailure(error -> LOG.warn(
-                            "This agent's certificate, good until {}, was not renewed; it is tried again: {}",
+                            "Failed to renew the agent certificate (valid until {}); will retry: {}",
                             present.expires(),
                             error.getMessage()))
                     .onComplete(done -> asking.set(false));
@@ -110,7 +110,7 @@ final class AgentIdentity {
     private Identity keep(KeyPair key, JsonObject answer) throws IOException {
         var certificate = answer.getString("certificate");
         if (certificate == null) {
-            throw new IOException(answer.getString("message", "the master answered without a certificate"));
+            throw new IOException(answer.getString("message", "the response from the master contains no certificate"));
         }
         var next = new Identity(key.getPrivate(), Certificates.parse(certificate), present.authority());
         next.write(file);

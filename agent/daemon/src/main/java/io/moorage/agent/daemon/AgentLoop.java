@@ -73,7 +73,7 @@ final class AgentLoop implements AutoCloseable {
             return false;
         }
         if (!mailbox.offer(input)) {
-            ended.complete("The agent's mailbox holds %d inputs and takes no more; the last was %s."
+            ended.complete("The agent event queue is full (limit %d); the last event was %s."
                     .formatted(MAILBOX_MAX, input.getClass().getSimpleName()));
             return false;
         }
@@ -119,10 +119,10 @@ final class AgentLoop implements AutoCloseable {
             LOG.error("{}", e.getMessage());
             ended.complete(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
-            ended.complete("The agent's loop was interrupted.");
+            ended.complete("The agent event loop was interrupted.");
         } catch (RuntimeException e) {
-            LOG.error("A broken invariant ends the agent; it came with one of {}", group, e);
-            ended.complete("A broken invariant ended the agent: %s".formatted(e));
+            LOG.error("Stopping the agent: an invariant was violated while processing one of {}", group, e);
+            ended.complete("The agent stopped because an invariant was violated: %s".formatted(e));
         }
     }
 

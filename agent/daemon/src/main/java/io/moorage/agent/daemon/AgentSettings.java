@@ -67,7 +67,7 @@ public record AgentSettings(
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
         if (masters.isEmpty()) {
-            throw new IllegalArgumentException("An agent needs at least one master: give --master HOST:PORT.");
+            throw new IllegalArgumentException("At least one master is required. Specify --master HOST:PORT.");
         }
     }
 
@@ -161,7 +161,7 @@ public record AgentSettings(
         boolean beyond = !InetAddress.getByName(http.host()).isLoopbackAddress();
         if (beyond && !insecureListen && identity.isEmpty()) {
             throw new IOException(
-                    "The agent may not listen on %s: beyond loopback it needs a certificate. Join the cluster with a token ('moor agent join TOKEN'), or give --insecure-listen where the network is private."
+                    "Cannot listen on %s: the agent needs a certificate to use a non-loopback address. Join the cluster with a token ('moor agent join TOKEN'), or use --insecure-listen on a private network."
                             .formatted(http));
         }
         var keys = beyond && !insecureListen && known.isPresent()
@@ -209,7 +209,7 @@ public record AgentSettings(
             var port = colon < 1 ? Optional.<Integer>empty() : port(text.substring(colon + 1));
             if (port.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "Expected HOST:PORT, but found '%s'. Write for example 10.0.0.1:5050.".formatted(text));
+                        "Expected HOST:PORT, but found '%s'. Example: 10.0.0.1:5050.".formatted(text));
             }
             return new Address(text.substring(0, colon).replace("[", "").replace("]", ""), port.orElseThrow());
         }

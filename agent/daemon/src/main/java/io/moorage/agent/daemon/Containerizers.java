@@ -39,9 +39,9 @@ final class Containerizers implements AutoCloseable {
             try {
                 containerizer.recover(own, listener);
             } catch (RuntimeException e) {
-                LOG.error("Runtime '{}' cannot adopt {} containers.", containerizer.name(), own.size(), e);
+                LOG.error("Runtime '{}' failed to recover its containers ({} affected).", containerizer.name(), own.size(), e);
                 own.forEach(config -> failed(
-                        config.containerId(), "Runtime '%s' cannot adopt it: %s".formatted(containerizer.name(), e)));
+                        config.containerId(), "Runtime '%s' failed to recover the container: %s".formatted(containerizer.name(), e)));
             }
         }
         recover.known().stream()
@@ -74,7 +74,7 @@ final class Containerizers implements AutoCloseable {
             try {
                 containerizer.close();
             } catch (RuntimeException e) {
-                LOG.warn("Runtime '{}' did not close well.", containerizer.name(), e);
+                LOG.warn("Runtime '{}' did not shut down cleanly.", containerizer.name(), e);
             }
         }
     }
@@ -102,7 +102,7 @@ final class Containerizers implements AutoCloseable {
     private void nobody(ContainerConfig config) {
         failed(
                 config.containerId(),
-                "No runtime of this agent (%s) takes task '%s'. Give the agent one that does, by --runtime."
+                "No runtime on this agent (%s) can run task '%s'. Enable a suitable runtime with --runtime."
                         .formatted(
                                 String.join(
                                         ", ",

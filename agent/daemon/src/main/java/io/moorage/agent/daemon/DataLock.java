@@ -73,7 +73,7 @@ final class DataLock implements AutoCloseable {
                 ? Files.readString(pidFile(directory)).strip()
                 : "(unknown)";
         return new IOException(
-                "The data directory '%s' is in use by the agent of process %s. Stop that one, or give this one its own --data."
+                "The data directory '%s' is in use by another agent (process %s). Stop that agent, or use a different --data directory."
                         .formatted(directory, pid));
     }
 

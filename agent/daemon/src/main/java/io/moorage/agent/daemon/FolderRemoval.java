@@ -79,7 +79,7 @@ final class FolderRemoval {
         if (!attributes.isDirectory()) {
             folder.deleteFile(name);
         } else if (!device(attributes).equals(device)) {
-            throw new IOException("'%s' is another file system: unmount it first.".formatted(entry));
+            throw new IOException("'%s' is on another file system. Unmount it first.".formatted(entry));
         } else if (depth == DEPTH_MAX) {
             folder.move(name, top, Path.of(UUID.randomUUID().toString()));
             movedUp = true;

@@ -51,6 +51,6 @@ public final class Host {
                 return Long.parseLong(line.replaceAll("\\D", "")) / 1024;
             }
         }
-        throw new IOException("'%s' does not say MemTotal: give --resources with mem.".formatted(MEMORY));
+        throw new IOException("Cannot detect host memory: '%s' has no MemTotal entry. Set mem with --resources.".formatted(MEMORY));
     }
 }

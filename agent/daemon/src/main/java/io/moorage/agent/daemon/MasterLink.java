@@ -186,7 +186,7 @@ final class MasterLink implements AutoCloseable {
         var connection = new Open(++lastLinkId, master, socket);
         socket.binaryMessageHandler(bytes -> received(connection, bytes));
         socket.closeHandler(ignored -> lost(connection));
-        socket.exceptionHandler(e -> LOG.debug("Link {} to master {}: {}", connection.id, master, e.toString()));
+        socket.exceptionHandler(e -> LOG.debug("Connection {} to master {}: {}", connection.id, master, e.toString()));
         return connection;
     }
 
@@ -209,23 +209,23 @@ final class MasterLink implements AutoCloseable {
             connection.socket.close();
             return;
         }
-        LOG.info("Connected to master {} (link {}).", connection.master, connection.id);
+        LOG.info("Connected to master {} (connection {}).", connection.master, connection.id);
         open = connection;
         listener.opened(connection.id);
         identity.ifPresent(this::renew);
     }
 
     private void refused(Address master, Throwable e) {
-        LOG.debug("Master {} is not reached: {}", master, e.toString());
+        LOG.debug("Cannot reach master {}: {}", master, e.toString());
         redirected = leader(e);
         if (e instanceof UpgradeRejectedException rejected && rejected.getStatus() == FORBIDDEN) {
-            listener.refused("Master %s does not let this agent in: %s".formatted(master, sentence(rejected)));
+            listener.refused("Master %s rejected this agent: %s".formatted(master, sentence(rejected)));
             return;
         }
         var distrust = distrust(e);
         if (distrust.isPresent()) {
             LOG.warn(
-                    "What answers at {} is no master of this agent's cluster: {} The next one is dialled in {} s.",
+                    "The server at {} is not a master of this cluster: {} Trying the next master in {} s.",
                     master,
                     distrust.get(),
                     DISTRUST_PAUSE.toSeconds());
@@ -256,9 +256,9 @@ final class MasterLink implements AutoCloseable {
 
     private static String sentence(UpgradeRejectedException rejected) {
         try {
-            return new JsonObject(rejected.getBody()).getString("message", "it does not say why.");
+            return new JsonObject(rejected.getBody()).getString("message", "no reason given.");
         } catch (DecodeException | ClassCastException | NullPointerException e) {
-            return "it does not say why.";
+            return "no reason given.";
         }
     }
 
@@ -305,7 +305,7 @@ final class MasterLink implements AutoCloseable {
         try {
             received(connection, codec.decode(bytes.getBytes()));
         } catch (CodecException e) {
-            drop(connection, "The master sent what is no frame: %s".formatted(e.getMessage()));
+            drop(connection, "The master sent a malformed frame: %s".formatted(e.getMessage()));
         }
     }
 
@@ -317,15 +317,15 @@ final class MasterLink implements AutoCloseable {
                     pause = message instanceof ToAgent.Registered ? PAUSE_MIN : pause;
                     deliver(connection, frame.epoch().orElseThrow(), message);
                 } else {
-                    drop(connection, "The master sent a frame without its epoch, or one of an agent's.");
+                    drop(connection, "The master sent a frame that has no epoch or that only agents may send.");
                 }
             }
             case DROP_DUPLICATE -> {}
-            case CLOSE_GAP -> drop(connection, "A frame of the master is missing.");
+            case CLOSE_GAP -> drop(connection, "A frame from the master is missing.");
             case CLOSE_VERSION ->
                 drop(
                         connection,
-                        "The master speaks version %d of the link's protocol, this agent versions %d to %d."
+                        "The master uses link protocol version %d, but this agent supports versions %d to %d."
                                 .formatted(frame.version(), LinkProtocol.VERSION_MIN, LinkProtocol.VERSION));
         }
     }
@@ -336,7 +336,7 @@ final class MasterLink implements AutoCloseable {
         } else if (message instanceof ToAgent.ReadFile || message instanceof ToAgent.BrowseFiles) {
             listener.asked(message, answer -> send(connection.id, answer));
         } else if (!listener.said(connection.id, epoch, message)) {
-            drop(connection, "The agent has too much to do; the master says it again on the next link.");
+            drop(connection, "The agent is overloaded; the master will resend the message after the agent reconnects.");
         }
     }
 
@@ -345,7 +345,7 @@ final class MasterLink implements AutoCloseable {
                 LinkProtocol.VERSION, connection.order.next(), connection.order.received(), Optional.empty(), message));
         connection.unsentBytes += bytes.length;
         if (connection.unsentBytes > UNSENT_BYTES_MAX || bytes.length > LinkProtocol.FRAME_BYTES_MAX) {
-            drop(connection, "The master takes up too little: %d bytes wait.".formatted(connection.unsentBytes));
+            drop(connection, "The master is reading too slowly: %d bytes are queued.".formatted(connection.unsentBytes));
             return;
         }
         connection
@@ -361,7 +361,7 @@ final class MasterLink implements AutoCloseable {
         }
         long silentNanos = System.nanoTime() - current.heardNanos;
         if (silentNanos > silence.toNanos()) {
-            drop(current, "The master said nothing for %s.".formatted(silence));
+            drop(current, "No message received from the master for %s.".formatted(silence));
         } else if (silentNanos > silence.toNanos() / DOUBT_PART && !asking && masters.size() > 1) {
             askAnother(current);
         }
@@ -382,7 +382,7 @@ final class MasterLink implements AutoCloseable {
                 redirected = leader(answered.cause());
             } else if (open == current) {
                 forget(current); // first, or it would be dialled anew
-                hangUp(current, "Master %s leads.".formatted(other));
+                hangUp(current, "Master %s is the leader.".formatted(other));
                 connected(connection);
             } else {
                 connection.socket.close(); // it was lost meanwhile, and others are dialled in turn
@@ -397,7 +397,7 @@ final class MasterLink implements AutoCloseable {
 
     /** Does not wait for the other side: a peer that is cut off never answers. */
     private static void hangUp(Open connection, String sentence) {
-        LOG.warn("Closing link {}: {}", connection.id, sentence);
+        LOG.warn("Closing connection {}: {}", connection.id, sentence);
         var ascii = sentence.replaceAll("[^ -~]", "?");
         connection.socket.close((short) 1000, ascii.substring(0, Math.min(REASON_BYTES_MAX, ascii.length())));
     }

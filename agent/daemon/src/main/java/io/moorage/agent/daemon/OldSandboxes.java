@@ -88,7 +88,7 @@ final class OldSandboxes implements AutoCloseable {
         try {
             look(diskUsage());
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Old sandboxes in '{}' are not removed now.", workDirectory, e);
+            LOG.warn("Failed to clean up old sandboxes in '{}'.", workDirectory, e);
         }
         if (!thread.isShutdown()) {
             var rest = Duration.ofNanos((System.nanoTime() - from) * REST_TIMES);
@@ -136,7 +136,7 @@ final class OldSandboxes implements AutoCloseable {
                 Files.deleteIfExists(runs);
                 Files.deleteIfExists(task);
             } catch (DirectoryNotEmptyException others) {
-                LOG.debug("The task of '{}' has other runs.", task, others);
+                LOG.debug("Keeping task directory '{}': it contains other runs.", task, others);
             }
         }
     }
@@ -167,7 +167,7 @@ final class OldSandboxes implements AutoCloseable {
             look.removed++;
             return true;
         } catch (IOException e) {
-            LOG.warn("The old sandbox '{}' cannot be removed: {}", run, e.toString());
+            LOG.warn("Cannot remove old sandbox '{}': {}", run, e.toString());
             look.failed++;
             return false;
         }

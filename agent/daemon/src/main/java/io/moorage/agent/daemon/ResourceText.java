@@ -41,7 +41,7 @@ public final class ResourceText {
             throw new IllegalArgumentException(problem);
         });
         resources.special().stream().filter(disk -> disk.count() > 1).forEach(disk -> {
-            throw wrong(disk.toString(), "each whole disk once");
+            throw wrong(disk.toString(), "each whole disk to be listed only once");
         });
         return resources;
     }
@@ -54,7 +54,7 @@ public final class ResourceText {
                 .findFirst()
                 .ifPresent(resource -> {
                     throw wrong(
-                            resource.toString(), "static reservations and no volumes: others are made by operations");
+                            resource.toString(), "only static reservations and no volumes (dynamic reservations and volumes are created by operations)");
                 });
         return resources;
     }
@@ -118,13 +118,13 @@ public final class ResourceText {
             name = name.substring(0, name.length() - "(*)".length());
         }
         if (kind.equals("resource") && !RESERVED_NAME.matcher(name).matches()) {
-            throw wrong(kind, part, "a name of letters, digits, '_', '.', '-' and '/', with or without one (role)");
+            throw wrong(kind, part, "a name consisting of letters, digits, '_', '.', '-' and '/', optionally followed by one (role)");
         }
         if (kind.equals("attribute") && !NAME.matcher(name).matches()) {
-            throw wrong(kind, part, "a name of letters, digits, '_', '.', '-' and '/', without a role");
+            throw wrong(kind, part, "a name consisting of letters, digits, '_', '.', '-' and '/', without a role");
         }
         if (byName.put(name, value(kind, part, part.substring(colon + 1).strip())) != null) {
-            throw wrong(kind, part, "each name once for each role");
+            throw wrong(kind, part, "each name to appear only once per role");
         }
         if (byName.size() > ENTRIES_MAX) {
             throw wrong(kind, part, "at most %d names".formatted(ENTRIES_MAX));
@@ -159,7 +159,7 @@ public final class ResourceText {
     private static Value scalar(String kind, String part, String text) {
         double units = Double.parseDouble(text);
         if (kind.equals("resource") && units < 0) {
-            throw wrong(kind, part, "a number that is not negative");
+            throw wrong(kind, part, "a non-negative number");
         }
         if (Math.abs(units) > Value.Scalar.UNITS_MAX) {
             throw wrong(kind, part, "a number up to %.0f".formatted(Value.Scalar.UNITS_MAX));
@@ -184,7 +184,7 @@ public final class ResourceText {
             long begin = Long.parseLong(matcher.group(1));
             long end = Long.parseLong(matcher.group(2));
             if (end < begin || end > Integer.MAX_VALUE) {
-                throw wrong(kind, part, "ranges that go up, to %d at most".formatted(Integer.MAX_VALUE));
+                throw wrong(kind, part, "ascending ranges with values up to %d".formatted(Integer.MAX_VALUE));
             }
             ranges.add(new Value.Range(begin, end));
             if (ranges.size() > ResourceRules.RANGES_MAX) {
@@ -195,7 +195,7 @@ public final class ResourceText {
     }
 
     private static IllegalArgumentException wrong(String kind, String part, String expected) {
-        return new IllegalArgumentException("Cannot read the %s '%s': expected %s, as in '%s'."
+        return new IllegalArgumentException("Cannot parse %s '%s': expected %s. Example: '%s'."
                 .formatted(
                         kind,
                         part.length() <= 200 ? part : part.substring(0, 200) + "...",

@@ -29,7 +29,7 @@ final class SandboxDesk {
         if (id.isEmpty() || !free.tryAcquire()) {
             answer.accept(refusal(
                     message,
-                    "The agent reads %d files already, which is its maximum. Ask again.".formatted(READS_MAX)));
+                    "Too many concurrent file reads on the agent (limit %d). Try again.".formatted(READS_MAX)));
             return;
         }
         Thread.ofVirtual().name("sandbox-read").start(() -> {
@@ -45,7 +45,7 @@ final class SandboxDesk {
         return switch (message) {
             case ToAgent.ReadFile read -> files.read(id, read);
             case ToAgent.BrowseFiles browse -> files.browse(id, browse);
-            default -> throw new IllegalArgumentException("This is no question about files: %s".formatted(message));
+            default -> throw new IllegalArgumentException("Not a file request: %s".formatted(message));
         };
     }
 
@@ -54,7 +54,7 @@ final class SandboxDesk {
             case ToAgent.ReadFile read ->
                 new ToMaster.FileContent(read.requestId(), read.offset(), -1, Blob.EMPTY, sentence);
             case ToAgent.BrowseFiles browse -> new ToMaster.FileListing(browse.requestId(), List.of(), sentence);
-            default -> throw new IllegalArgumentException("This is no question about files: %s".formatted(message));
+            default -> throw new IllegalArgumentException("Not a file request: %s".formatted(message));
         };
     }
 }

@@ -67,12 +67,12 @@ final class SandboxFiles {
     private Path newest(AgentId agentId, FrameworkId frameworkId, TaskId taskId) throws IOException {
         var runs = Path.of(SandboxLayout.runs(workDirectory.toString(), agentId, frameworkId, taskId));
         if (!Files.isDirectory(runs, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Unreadable("this agent has no sandbox of task '%s'".formatted(taskId.value()));
+            throw new Unreadable("this agent has no sandbox for task '%s'".formatted(taskId.value()));
         }
         try (var all = Files.list(runs)) {
             return all.filter(run -> Files.isDirectory(run, LinkOption.NOFOLLOW_LINKS))
                     .max(Comparator.comparingLong(run -> run.toFile().lastModified()))
-                    .orElseThrow(() -> new Unreadable("its sandbox is gone"));
+                    .orElseThrow(() -> new Unreadable("the sandbox no longer exists"));
         }
     }
 
@@ -82,7 +82,7 @@ final class SandboxFiles {
                 .toList();
         if (steps.contains("..") || path.indexOf('\0') >= 0 || steps.size() > DEPTH_MAX) {
             throw new Unreadable(
-                    "a path is relative to the sandbox, without '..', and at most %d deep".formatted(DEPTH_MAX));
+                    "the path must be relative to the sandbox, must not contain '..', and must be at most %d levels deep".formatted(DEPTH_MAX));
         }
         return steps;
     }
@@ -91,7 +91,7 @@ final class SandboxFiles {
             throws IOException {
         var attributes = attributes(folder, name);
         if (!attributes.isRegularFile()) {
-            throw new Unreadable(attributes.isDirectory() ? "it is a folder" : "it is no regular file");
+            throw new Unreadable(attributes.isDirectory() ? "is a directory" : "not a regular file");
         }
         try (var channel = folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
             long size = channel.size();
@@ -142,11 +142,11 @@ final class SandboxFiles {
     private static String sentence(String verb, String path, IOException e) {
         var why = switch (e) {
             case Unreadable unreadable -> String.valueOf(unreadable.getMessage());
-            case NoSuchFileException none -> "there is no such file";
-            case NotDirectoryException file -> "a part of it is no folder";
+            case NoSuchFileException none -> "no such file";
+            case NotDirectoryException file -> "a path component is not a directory";
             default ->
                 e.getMessage() != null && e.getMessage().contains("symbolic links")
-                        ? "a part of it is a symbolic link, and none is followed"
+                        ? "the path contains a symbolic link, and links are not followed"
                         : String.valueOf(e.getMessage());
         };
         return "Cannot %s '%s': %s.".formatted(verb, path, why);

@@ -16,7 +16,7 @@ public record SandboxRetention(Duration delay, double diskHeadroom, Duration eve
     public SandboxRetention {
         if (delay.isNegative() || !(diskHeadroom >= 0 && diskHeadroom <= 1) || !every.isPositive()) {
             throw new IllegalArgumentException(
-                    "Sandboxes cannot be kept for %s with %s of the disk free, looking every %s: the part is from 0 to 1, and times are positive."
+                    "Invalid sandbox retention settings (delay %s, disk headroom %s, check interval %s): headroom must be between 0 and 1, and durations must be positive."
                             .formatted(delay, diskHeadroom, every));
         }
     }

@@ -36,14 +36,14 @@ final class VolumeFolders {
             try {
                 giveUp(Path.of(folder), wanted);
             } catch (IOException e) {
-                LOG.error("Volumes in '{}' that are given up cannot be wiped.", folder, e);
+                LOG.error("Cannot delete destroyed volumes in '{}'.", folder, e);
             }
         }
         for (var volume : wanted) {
             try {
                 Files.createDirectories(volume);
             } catch (IOException e) {
-                LOG.error("Volume '{}' cannot be made; tasks that use it will fail.", volume, e);
+                LOG.error("Cannot create volume '{}'; tasks that use it will fail.", volume, e);
             }
         }
     }
@@ -53,7 +53,7 @@ final class VolumeFolders {
         for (var role : list(folder.resolve(ROLES))) {
             for (var volume : list(role)) {
                 if (!wanted.contains(volume)) {
-                    LOG.info("Volume '{}' is given up; it is wiped.", volume);
+                    LOG.info("Volume '{}' was destroyed; deleting its data.", volume);
                     Files.createDirectories(wiped);
                     Files.move(volume, wiped.resolve(UUID.randomUUID().toString()));
                 }
@@ -81,7 +81,7 @@ final class VolumeFolders {
                 FolderRemoval.remove(left);
             }
         } catch (IOException e) {
-            LOG.warn("What is left in '{}' is wiped another time.", wiped, e);
+            LOG.warn("Cannot delete all files in '{}'; will retry later.", wiped, e);
         }
     }
 }

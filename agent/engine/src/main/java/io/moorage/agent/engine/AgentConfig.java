@@ -24,7 +24,7 @@ public record AgentConfig(
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
         if (tasksMax < 1) {
             throw new IllegalArgumentException(
-                    "An agent must be allowed at least one task, but tasksMax is %d.".formatted(tasksMax));
+                    "tasksMax must be at least 1; got %d.".formatted(tasksMax));
         }
     }
 

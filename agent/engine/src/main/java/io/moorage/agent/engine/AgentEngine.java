@@ -55,7 +55,7 @@ public final class AgentEngine {
      */
     public List<AgentOutput> handle(AgentInput input, Instant now, long entropy) {
         if (bootId.isEmpty() && !(input instanceof AgentInput.Started)) {
-            throw new IllegalStateException("The first input of a life is Started, but this is %s.".formatted(input));
+            throw new IllegalStateException("The first input must be Started; got %s.".formatted(input));
         }
         this.entropy.add(entropy);
         var turn = new Turn(image, now, this.entropy, config.info().ip());
@@ -93,7 +93,7 @@ public final class AgentEngine {
 
     private void start(Turn turn, String newBootId) {
         if (bootId.isPresent()) {
-            throw new IllegalStateException("Started comes once per life.");
+            throw new IllegalStateException("Started was received more than once.");
         }
         bootId = Optional.of(newBootId);
         var resources = config.info().resources();
@@ -171,7 +171,7 @@ public final class AgentEngine {
     }
 
     /** Files are effects: the daemon answers for them before a message comes here. */
-    private static final String NO_FILES = "This agent serves no files.";
+    private static final String NO_FILES = "This agent does not serve files.";
 
     private void refused(Turn turn, ToAgent.Refused refused) {
         turn.note(refused.sentence());

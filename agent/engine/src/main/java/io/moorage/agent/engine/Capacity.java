@@ -29,7 +29,7 @@ final class Capacity {
         return wanted.special().stream()
                 .filter(resource -> !rest.contains(Resources.NONE.with(resource)))
                 .findFirst()
-                .map(resource -> "it needs %s, but of this agent's %s only %s is free"
+                .map(resource -> "it needs %s, but this agent has %s with %s free"
                         .formatted(resource, own.isEmpty() ? "nothing" : own, rest.isEmpty() ? "nothing" : rest));
     }
 
@@ -39,21 +39,21 @@ final class Capacity {
             return Optional.of("it needs %s %s, but this agent has none".formatted(wanted, name));
         }
         if (all.getClass() != wanted.getClass() || (taken != null && taken.getClass() != all.getClass())) {
-            return Optional.of("it needs %s %s, but this agent counts its %s in another way: %s"
+            return Optional.of("it needs %s %s, but this agent defines %s with a different value type: %s"
                     .formatted(wanted, name, name, all));
         }
         if (wanted instanceof Scalar scalar) {
             long free = all instanceof Scalar total ? total.thousandths() - used.thousandths(name) : 0;
             return scalar.thousandths() <= free
                     ? Optional.empty()
-                    : Optional.of("it needs %s %s, but of this agent's %s only %s are free"
+                    : Optional.of("it needs %s %s, but this agent has %s with only %s free"
                             .formatted(wanted, name, all, new Scalar(Math.max(0, free))));
         }
         var free = taken == null ? only(name, all) : only(name, all).minus(only(name, taken));
         boolean fits = free.contains(only(name, wanted));
         return fits
                 ? Optional.empty()
-                : Optional.of("it needs %s %s, but of this agent's %s there are taken %s"
+                : Optional.of("it needs %s %s, but this agent has %s with %s in use"
                         .formatted(name, wanted, all, taken == null ? "none" : taken));
     }
 

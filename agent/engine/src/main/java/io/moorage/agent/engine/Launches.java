@@ -90,7 +90,7 @@ final class Launches {
         if (turn.image().drain().isPresent()) {
             return Optional.of(new Refusal(
                     StatusReason.AGENT_DRAINING,
-                    "Cannot launch task '%s': the agent drains. Wait for an offer of another.".formatted(task)));
+                    "Cannot launch task '%s': the agent is draining. Wait for an offer from another agent.".formatted(task)));
         }
         if (turn.image().shuttingDown().contains(key.frameworkId())) {
             return Optional.of(new Refusal(
@@ -101,19 +101,19 @@ final class Launches {
         if (ended.recently(key, turn.now())) {
             return Optional.of(new Refusal(
                     StatusReason.INVALID_OFFERS,
-                    "Cannot launch task '%s': a task of this id ended less than %d s ago. Give each task an id of its own."
+                    "Cannot launch task '%s': a task with the same ID terminated less than %d s ago. Use a unique ID for each task."
                             .formatted(task, EndedTasks.KEPT.toSeconds())));
         }
         if (turn.image().taskCount() >= config.tasksMax()) {
             return Optional.of(new Refusal(
                     StatusReason.INVALID_OFFERS,
-                    "Cannot launch task '%s': this agent already holds its maximum of %d tasks."
+                    "Cannot launch task '%s': this agent has reached its task limit (%d)."
                             .formatted(task, config.tasksMax())));
         }
         if (turn.image().listWeight() + ListWeight.of(info) > ListWeight.MAX) {
             return Optional.of(new Refusal(
                     StatusReason.INVALID_OFFERS,
-                    "Cannot launch task '%s': with it the tasks of this agent would take more than the %d bytes that it can list."
+                    "Cannot launch task '%s': the task list of this agent would exceed its size limit of %d bytes."
                             .formatted(task, ListWeight.MAX)));
         }
         return Optional.empty();
@@ -123,13 +123,12 @@ final class Launches {
         var image = turn.image();
         var id = task.taskId().value();
         if (!turn.agentId().equals(Optional.of(task.agentId()))) {
-            return Optional.of("Cannot launch task '%s': it is meant for agent '%s'."
+            return Optional.of("Cannot launch task '%s': it is assigned to agent '%s'."
                     .formatted(id, task.agentId().value()));
         }
         if (agentVersion != image.agentVersion()) {
             return Optional.of(
-                    ("Cannot launch task '%s': it was offered under version %d of this agent's resources, which are now"
-                                    + " at version %d. Wait for a new offer.")
+                    ("Cannot launch task '%s': the agent resources changed after the offer was made (version %d, now %d). Wait for a new offer.")
                             .formatted(id, agentVersion, image.agentVersion()));
         }
         return Capacity.lack(image.total(), image.used(), task.resources())

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 final class Leaving {
     static final String GONE =
-            "This agent was marked gone. Start it with an empty data directory to join as a new one.";
+            "This agent was marked gone. Start it with an empty data directory to register as a new agent.";
 
     private final Kills kills;
 

@@ -42,7 +42,7 @@ final class Session {
 
     void open(Turn turn, long id) {
         if (linkId.isPresent() && !is(id)) {
-            close(turn, "A newer connection took the place of this one.");
+            close(turn, "Replaced by a newer connection.");
         }
         linkId = OptionalLong.of(id);
         phase = Phase.GREETED;
@@ -74,8 +74,7 @@ final class Session {
         var own = image.clusterId().filter(id -> !id.equals(epoch.clusterId()));
         if (own.isPresent()) {
             return Optional.of(
-                    ("Agent '%s' belongs to cluster '%s', but this master leads cluster '%s'. Point the agent at its own"
-                                    + " masters, or give it an empty data directory to join the other cluster.")
+                    ("Agent '%s' belongs to cluster '%s', but this master belongs to cluster '%s'. Point the agent at its own masters, or start it with an empty data directory to join the other cluster.")
                             .formatted(
                                     image.agentId().map(id -> id.value()).orElse(""),
                                     own.orElseThrow().value(),
@@ -83,7 +82,7 @@ final class Session {
         }
         var seen = image.epoch().filter(known -> known.clusterId().equals(epoch.clusterId()));
         if (seen.isPresent() && epoch.term() < seen.orElseThrow().term()) {
-            return Optional.of("This master leads in term %d, but the agent has already heard one of term %d."
+            return Optional.of("This master is the leader for term %d, but the agent has already seen a leader for term %d."
                     .formatted(epoch.term(), seen.orElseThrow().term()));
         }
         boolean introduces = message instanceof ToAgent.Leading
@@ -91,7 +90,7 @@ final class Session {
                 || message instanceof ToAgent.Ping;
         if (!introduces && !image.epoch().equals(Optional.of(epoch))) {
             return Optional.of(
-                    "This master speaks in term %d without having said that it leads in it.".formatted(epoch.term()));
+                    "This master sent a message in term %d before announcing its leadership for that term.".formatted(epoch.term()));
         }
         return Optional.empty();
     }
@@ -147,7 +146,7 @@ final class Session {
         }
         var own = turn.image().agentId();
         if (!own.equals(Optional.of(message.agentId()))) {
-            var sentence = "This master calls the agent '%s', but it is '%s' for life."
+            var sentence = "This master identifies the agent as '%s', but the agent ID is '%s' and cannot change."
                     .formatted(
                             message.agentId().value(), own.map(AgentId::value).orElse(""));
             turn.note(sentence);

@@ -111,7 +111,7 @@ final class Statuses {
     }
 
     static TaskStatus gone(Turn turn, HeldTask held) {
-        var sentence = "The host of task '%s' was restarted: the task ended with it, and nobody saw how."
+        var sentence = "Task '%s' terminated because its host was restarted; its exit status is unknown."
                 .formatted(held.taskId().value());
         var status = status(
                 turn,
@@ -173,7 +173,7 @@ final class Statuses {
                         StatusSource.AGENT,
                         Optional.of(StatusReason.EXECUTOR_TERMINATED),
                         message.isEmpty()
-                                ? "Task '%s' ended, but nobody saw how: its exit status is unknown."
+                                ? "Task '%s' terminated, but its exit status is unknown."
                                         .formatted(held.taskId().value())
                                 : message);
         };

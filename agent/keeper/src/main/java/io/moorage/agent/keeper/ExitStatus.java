@@ -12,7 +12,7 @@ public sealed interface ExitStatus {
     record Exited(int code) implements ExitStatus {
         public Exited {
             if (code < 0 || code > 255) {
-                throw new IllegalArgumentException("An exit code is 0 to 255, not " + code + ".");
+                throw new IllegalArgumentException("Exit code must be between 0 and 255; got " + code + ".");
             }
         }
 
@@ -26,7 +26,7 @@ public sealed interface ExitStatus {
     record Signalled(int signal, boolean coreDumped) implements ExitStatus {
         public Signalled {
             if (signal < 1 || signal > 126) {
-                throw new IllegalArgumentException("A signal that ends a process is 1 to 126, not " + signal + ".");
+                throw new IllegalArgumentException("Termination signal must be between 1 and 126; got " + signal + ".");
             }
         }
 

@@ -39,7 +39,7 @@ final class FrameReader {
         int length = in.getInt();
         check(
                 length >= 0 && length <= bytesMax && length <= in.remaining(),
-                "a text says it has " + length + " bytes; " + Math.min(bytesMax, in.remaining()) + " are the most.");
+                "invalid string length " + length + " (limit " + Math.min(bytesMax, in.remaining()) + ").");
         byte[] bytes = new byte[length];
         in.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);
@@ -47,7 +47,7 @@ final class FrameReader {
 
     int size(int max) {
         int size = in.getInt();
-        check(size >= 0 && size <= max, "a list says it has " + size + " entries; " + max + " are the most.");
+        check(size >= 0 && size <= max, "invalid list size " + size + " (limit " + max + ").");
         return size;
     }
 
@@ -58,12 +58,12 @@ final class FrameReader {
     SignalScope scope() {
         int number = in.getInt();
         SignalScope[] scopes = SignalScope.values();
-        check(number >= 0 && number < scopes.length, "there is no signal scope " + number + ".");
+        check(number >= 0 && number < scopes.length, "unknown signal scope " + number + ".");
         return scopes[number];
     }
 
     void end() {
-        check(!in.hasRemaining(), in.remaining() + " bytes are left over.");
+        check(!in.hasRemaining(), in.remaining() + (in.remaining() == 1 ? " byte is" : " bytes are") + " left over.");
     }
 
     private static void check(boolean holds, String otherwise) {

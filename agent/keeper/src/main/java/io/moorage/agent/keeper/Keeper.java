@@ -95,7 +95,7 @@ final class Keeper {
             case Message.ListAfter list -> list(list.after());
             case Message.Forget forget -> forget(forget.id());
             case Message.Shutdown shutdown -> shutdown(shutdown.force());
-            case Message.Hello hello -> refuse(RefusalCode.BAD_REQUEST, "Cannot say HELLO twice on one connection.");
+            case Message.Hello hello -> refuse(RefusalCode.BAD_REQUEST, "Cannot send HELLO twice on one connection.");
         };
     }
 
@@ -105,9 +105,7 @@ final class Keeper {
         if (state instanceof TaskState.Intended intended && !settled(id, intended)) {
             return refuse(
                     RefusalCode.SPAWN_UNDER_WAY,
-                    "Cannot start task '" + id
-                            + "' yet: an earlier keeper died while it spawned a process, which may be this"
-                            + " task's and has not come to its program. Ask again; if it hangs, so does a file that it opens.");
+                    "Cannot start task '" + id + "' yet: a previous keeper died while spawning a process that may belong to this task and has not executed its program yet. Try again. If this persists, the process is blocked opening a file.");
         }
         Optional<KeeperTask> known = table.task(id);
         return known.isPresent() ? new Message.Task(known.get()) : spawn(request, state == null);
@@ -137,8 +135,7 @@ final class Keeper {
         if (isNew && table.size() >= TASKS_MAX) {
             return refuse(
                     RefusalCode.TOO_MANY,
-                    "Cannot start task '" + id + "': the keeper remembers " + table.size()
-                            + " tasks, its most. Forget ended ones.");
+                    "Cannot start task '" + id + "': the keeper has reached its task limit (" + table.size() + "). Remove terminated tasks first.");
         }
         Optional<PosixSpawn.Program> program = TaskProgram.of(request);
         if (program.isEmpty()) {
@@ -150,8 +147,7 @@ final class Keeper {
         } catch (IOException e) {
             return refuse(
                     RefusalCode.LOG_UNWRITABLE,
-                    "Cannot start task '" + id + "': the keeper's log cannot be written (" + e
-                            + "). Make room on its disk.");
+                    "Cannot start task '" + id + "': the keeper log cannot be written (" + e + "). Free up disk space.");
         }
         table.apply(intended);
         return switch (spawner.spawn(program.get())) {
@@ -167,7 +163,7 @@ final class Keeper {
     private Message.Reply spawned(KeeperTaskId id, int pid) {
         ProcessIdentity identity = ProcFiles.stat(pid)
                 .map(ProcFiles.Stat::identity)
-                .orElseThrow(() -> new IllegalStateException("Child " + pid + " of ours is not in /proc."));
+                .orElseThrow(() -> new IllegalStateException("Child process " + pid + " not found in /proc."));
         record(new LogRecord.Started(id, identity, false));
         children.put(pid, id);
         if (!awaitingChild) {
@@ -202,8 +198,7 @@ final class Keeper {
             case TaskState.Running running ->
                 refuse(
                         RefusalCode.TASK_ALIVE,
-                        "Cannot forget task '" + id + "': it runs as process "
-                                + running.identity().pid() + ". Signal it and wait for its exit.");
+                        "Cannot remove task '" + id + "': it is still running as process " + running.identity().pid() + ". Signal it and wait for it to exit.");
             case TaskState.Ended ended -> forgotten(id);
             case TaskState.Intended intended -> forgotten(id);
             case null -> new Message.Count(0);
@@ -221,8 +216,7 @@ final class Keeper {
                 ? new Message.Count((int) running)
                 : refuse(
                         RefusalCode.TASK_ALIVE,
-                        "Cannot shut down: " + running
-                                + " tasks run, and how they end would be lost. Signal them and wait, or force it.");
+                        "Cannot shut down: " + running + (running == 1 ? " task is" : " tasks are") + " still running, and exit statuses would be lost. Stop all tasks first, or force the shutdown.");
     }
 
     /** Called when a child may have ended. Orphans of tasks, whose parent we became, are reaped too, silently. */
@@ -270,14 +264,14 @@ final class Keeper {
                 log.compact(table.records());
             }
         } catch (IOException e) {
-            report.accept("Cannot write the log (" + e + "); task '" + record.id() + "' goes on without its record.");
+            report.accept("Cannot write the keeper log (" + e + "); continuing without this record for task '" + record.id() + "'.");
         }
     }
 
     private static Message.Reply unknown(String verb, KeeperTaskId id) {
         return refuse(
                 RefusalCode.UNKNOWN_TASK,
-                "Cannot " + verb + " task '" + id + "': the keeper knows no such task. List them, or start it.");
+                "Cannot " + verb + " task '" + id + "': the keeper has no such task. Check the task list, or start the task first.");
     }
 
     static Message.Refused refuse(RefusalCode code, String sentence) {

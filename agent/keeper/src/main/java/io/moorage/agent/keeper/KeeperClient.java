@@ -140,23 +140,21 @@ public final class KeeperClient implements AutoCloseable {
     private <R extends Message.Reply> Answer<R> ask(Message.Request request, Class<R> expected)
             throws KeeperUnavailableException {
         if (Thread.currentThread() == reader) {
-            throw new IllegalStateException("A listener must not call its client: the answer would wait for itself.");
+            throw new IllegalStateException("A listener must not call its own client: the call would deadlock.");
         }
         int requestId = lastRequestId.incrementAndGet();
         byte[] frame = MessageCodec.encode(requestId, request);
         if (frame.length > Protocol.FRAME_BYTES_MAX) {
             return new Answer.Refused<>(new Refusal(
                     RefusalCode.BAD_REQUEST,
-                    "Cannot send a request of " + frame.length + " bytes to the keeper: " + Protocol.FRAME_BYTES_MAX
-                            + " are the most. Shorten arguments and environment."));
+                    "Cannot send a request of " + frame.length + " bytes to the keeper (limit " + Protocol.FRAME_BYTES_MAX + "). Shorten the arguments or the environment."));
         }
         Message.Reply reply = await(requestId, frame);
         if (reply instanceof Message.Refused refused) {
             return new Answer.Refused<>(refused.refusal());
         }
         if (!expected.isInstance(reply)) {
-            throw new KeeperUnavailableException("The keeper answered "
-                    + reply.getClass().getSimpleName() + " where " + expected.getSimpleName() + " was expected.");
+            throw new KeeperUnavailableException("Unexpected response from the keeper: got " + reply.getClass().getSimpleName() + ", expected " + expected.getSimpleName() + ".");
         }
         return new Answer.Done<>(expected.cast(reply));
     }
@@ -171,7 +169,7 @@ public final class KeeperClient implements AutoCloseable {
             try {
                 pending.put(requestId, answer);
                 if (ended.isDone() || !channel.send(frame)) {
-                    throw new KeeperUnavailableException(ended.getNow("The connection to the keeper is over."));
+                    throw new KeeperUnavailableException(ended.getNow("The connection to the keeper is closed."));
                 }
                 return answer.get(until - System.nanoTime(), TimeUnit.NANOSECONDS);
             } finally {
@@ -179,9 +177,9 @@ public final class KeeperClient implements AutoCloseable {
                 inFlight.release();
             }
         } catch (TimeoutException e) {
-            throw new KeeperUnavailableException("The keeper did not answer within " + deadline.toMillis() + " ms.", e);
+            throw new KeeperUnavailableException("The keeper did not respond within " + deadline.toMillis() + " ms.", e);
         } catch (ExecutionException e) {
-            throw new KeeperUnavailableException(ended.getNow("The connection to the keeper is over."), e);
+            throw new KeeperUnavailableException(ended.getNow("The connection to the keeper is closed."), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KeeperUnavailableException("Interrupted while waiting for the keeper.", e);
@@ -200,11 +198,11 @@ public final class KeeperClient implements AutoCloseable {
                 dispatch(envelope);
             }
         } catch (BadFrameException e) {
-            sentence = "The keeper sent what is no message. " + e.sentence();
+            sentence = "The keeper sent a malformed message. " + e.sentence();
         } catch (IOException e) {
-            sentence = "The connection to the keeper is over: " + e;
+            sentence = "Lost the connection to the keeper: " + e;
         } catch (RuntimeException e) {
-            sentence = "The listener of the keeper's events failed: " + e;
+            sentence = "The keeper event listener failed: " + e;
         } finally {
             end(sentence);
         }
@@ -221,7 +219,7 @@ public final class KeeperClient implements AutoCloseable {
                     waiting.complete(reply);
                 }
             }
-            case Message.Request request -> throw new BadFrameException(0, "A keeper makes no requests.");
+            case Message.Request request -> throw new BadFrameException(0, "Unexpected request from the keeper.");
         }
     }
 

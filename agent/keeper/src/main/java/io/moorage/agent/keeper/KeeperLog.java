@@ -90,8 +90,7 @@ final class KeeperLog implements RecordLog, Closeable {
         String[] words = payload.split(" ", -1);
         int version = Integer.parseInt(words[1]);
         if (version > VERSION) {
-            throw new IOException("Cannot read '" + file + "': its version is " + version + ", this keeper reads up to "
-                    + VERSION + ". Start the newer keeper that wrote it.");
+            throw new IOException("Cannot read '" + file + "': its version is " + version + ", but this keeper supports versions up to " + VERSION + ". Start the newer keeper that wrote it.");
         }
         return words[2];
     }

@@ -65,7 +65,7 @@ final class KeeperLoop {
         try {
             turn.run();
         } catch (RuntimeException | OutOfMemoryError e) {
-            report.accept("A turn failed, which is a bug: " + e);
+            report.accept("Internal error in the keeper event loop (this is a bug): " + e);
         }
     }
 }

@@ -33,7 +33,7 @@ public final class KeeperMain {
     /** With a log and a spawner that a test has put its own around. */
     static void main(String[] arguments, UnaryOperator<RecordLog> logged, Spawner spawner) throws InterruptedException {
         if (arguments.length != 2 || !arguments[0].equals("--dir")) {
-            report("Cannot start: a keeper is started with '--dir DIR'.");
+            report("Cannot start the keeper: expected the arguments '--dir DIR'.");
             System.exit(EXIT_USAGE);
         }
         var directory = new KeeperDirectory(Path.of(arguments[1]).toAbsolutePath());
@@ -51,7 +51,7 @@ public final class KeeperMain {
 
     private void run() throws IOException, InterruptedException {
         if (Libc.prctl(Libc.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) {
-            report("Cannot become the parent of orphans: " + Libc.describe(Native.getLastError()));
+            report("Cannot become a child subreaper: " + Libc.describe(Native.getLastError()));
         }
         String bootId = ProcFiles.bootId();
         var table = new TaskTable();
@@ -61,9 +61,7 @@ public final class KeeperMain {
             var keeper =
                     new Keeper(table, logged.apply(log), spawner, watch::resume, this::publish, KeeperMain::report);
             keeper.recover(replay.sameBoot());
-            report("Keeper " + ProcessHandle.current().pid() + " of '" + directory.path() + "' starts: " + table.size()
-                    + " tasks remembered, " + table.running() + " running, " + replay.damagedLines()
-                    + " damaged lines skipped in its log.");
+            report("Keeper " + ProcessHandle.current().pid() + " starting in '" + directory.path() + "' (tasks recovered: " + table.size() + ", running: " + table.running() + ", corrupt log lines skipped: " + replay.damagedLines() + ").");
             watch.start(() -> loop.post(keeper::reap));
             serve(keeper);
         }
@@ -74,7 +72,7 @@ public final class KeeperMain {
             server.set(listening);
             listening.start();
             loop.run(keeper::hasAdopted, keeper::watchAdopted);
-            report("Keeper ends, as asked.");
+            report("Keeper shutting down on request.");
         }
     }
 
@@ -91,7 +89,7 @@ public final class KeeperMain {
             try {
                 reply = keeper.handle(request);
             } catch (RuntimeException | OutOfMemoryError e) {
-                answer.accept(Keeper.refuse(RefusalCode.INTERNAL, "Cannot answer, which is a bug: " + e + "."));
+                answer.accept(Keeper.refuse(RefusalCode.INTERNAL, "Cannot handle the request (this is a bug): " + e + "."));
                 throw e;
             }
             answer.accept(reply);

@@ -55,8 +55,7 @@ public final class KeeperProcess {
                 yield process;
             }
             case PosixSpawn.Result.Failed failed ->
-                throw new IOException("Cannot start a keeper by '" + command.get(0) + "': "
-                        + Libc.describe(failed.error()) + ". Is there a Java runtime at '" + javaHome + "'?");
+                throw new IOException("Cannot start a keeper with '" + command.get(0) + "': " + Libc.describe(failed.error()) + ". Check that there is a Java runtime at '" + javaHome + "'.");
         };
     }
 
@@ -116,8 +115,7 @@ public final class KeeperProcess {
             } catch (KeeperUnavailableException e) {
                 if (System.nanoTime() - until > 0 || ended()) {
                     throw new KeeperUnavailableException(
-                            e.getMessage() + ". What the keeper says stands in '" + new KeeperDirectory(dir).output()
-                                    + "'.",
+                            e.getMessage() + ". See the keeper output in '" + new KeeperDirectory(dir).output() + "'.",
                             e);
                 }
             }

@@ -44,7 +44,7 @@ final class KeeperServer implements AutoCloseable {
                 if (connections.size() >= CONNECTIONS_MAX) {
                     connection.turnAway(new Refusal(
                             RefusalCode.TOO_MANY,
-                            "Cannot connect: " + CONNECTIONS_MAX + " clients are, the most. Close one."));
+                            "Cannot connect: too many clients (limit " + CONNECTIONS_MAX + "). Close another connection first."));
                     continue;
                 }
                 connections.add(connection);

@@ -13,10 +13,10 @@ public record KeeperTaskId(String value) implements Comparable<KeeperTaskId> {
         int bytes = value.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "A task id has 1 to " + BYTES_MAX + " bytes; this one has " + bytes + ".");
+                    "Task ID must be 1 to " + BYTES_MAX + " bytes long; got " + bytes + ".");
         }
         if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("A task id holds no control characters; this one does.");
+            throw new IllegalArgumentException("Task ID must not contain control characters.");
         }
     }
 

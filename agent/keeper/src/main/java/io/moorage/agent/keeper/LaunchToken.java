@@ -14,7 +14,7 @@ public record LaunchToken(String hex) {
 
     public LaunchToken {
         if (!SHAPE.matcher(hex).matches()) {
-            throw new IllegalArgumentException("A launch token is 32 lower-case hex digits; this one is not.");
+            throw new IllegalArgumentException("Launch token must be 32 lowercase hex digits.");
         }
     }
 

@@ -69,7 +69,7 @@ final class LogLine {
                                                     ? ExitStatus.RAW_UNKNOWN
                                                     : Integer.parseInt(words[2])));
                         case "F" -> new LogRecord.Forgotten(id);
-                        default -> throw new IllegalArgumentException("No such record.");
+                        default -> throw new IllegalArgumentException("Unknown record type.");
                     });
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             return Optional.empty();

@@ -117,8 +117,8 @@ final class MessageCodec {
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new BadFrameException(
                     requestId,
-                    "Cannot read this message of " + frame.length + " bytes: "
-                            + (e instanceof BufferUnderflowException ? "it ends too early." : e.getMessage()));
+                    "Cannot decode a " + frame.length + "-byte message: "
+                            + (e instanceof BufferUnderflowException ? "the message is truncated." : e.getMessage()));
         }
     }
 
@@ -149,13 +149,13 @@ final class MessageCodec {
             }
             case STARTED -> new Message.Started(task(reader));
             case EXITED -> new Message.Exited(task(reader));
-            default -> throw new IllegalArgumentException("there is no message of type " + type + " in this version.");
+            default -> throw new IllegalArgumentException("message type " + type + " is unknown in this version.");
         };
     }
 
     private static Message.Hello hello(FrameReader reader) {
         if (reader.number() != MAGIC) {
-            throw new IllegalArgumentException("it says HELLO, but not to a keeper.");
+            throw new IllegalArgumentException("the HELLO message is not for the keeper protocol.");
         }
         return new Message.Hello(reader.number(), reader.number());
     }

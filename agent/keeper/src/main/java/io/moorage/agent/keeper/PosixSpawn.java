@@ -132,7 +132,7 @@ final class PosixSpawn implements Spawner {
                 }
             }
         } catch (IOException e) {
-            throw new IllegalStateException("Cannot read /proc/self/fd, which this C library makes necessary.", e);
+            throw new IllegalStateException("Cannot read /proc/self/fd, which is required with this C library.", e);
         }
     }
 

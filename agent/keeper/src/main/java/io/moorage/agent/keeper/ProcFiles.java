@@ -148,7 +148,7 @@ final class ProcFiles {
                         .ifPresent(found::add);
             }
         } catch (IOException e) {
-            throw new IllegalStateException("Cannot read /proc, without which no process can be found again.", e);
+            throw new IllegalStateException("Cannot read /proc, which is required to recover processes.", e);
         }
         return found;
     }

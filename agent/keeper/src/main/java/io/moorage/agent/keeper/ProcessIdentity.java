@@ -9,7 +9,7 @@ package io.moorage.agent.keeper;
 public record ProcessIdentity(int pid, long startTicks) {
     public ProcessIdentity {
         if (pid <= 1) {
-            throw new IllegalArgumentException("No task has pid " + pid + ".");
+            throw new IllegalArgumentException("Invalid task pid " + pid + ".");
         }
     }
 }

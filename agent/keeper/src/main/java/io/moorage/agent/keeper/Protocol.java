@@ -28,14 +28,14 @@ final class Protocol {
     static Refusal mismatch(int min, int max) {
         return new Refusal(
                 RefusalCode.VERSION,
-                "Cannot speak with this agent: it speaks keeper protocol %d to %d, this keeper %d to %d. %s"
+                "Incompatible keeper protocol: the agent supports versions %d to %d, and this keeper supports %d to %d. %s"
                         .formatted(
                                 min,
                                 max,
                                 VERSION_OLDEST,
                                 VERSION,
                                 min > VERSION
-                                        ? "Install an agent at most one version newer than its running keeper, or drain the agent and end the keeper."
+                                        ? "Install an agent at most one version newer than its running keeper, or drain the agent and stop the keeper."
                                         : "Install an agent at most one version older than its running keeper."));
     }
 }

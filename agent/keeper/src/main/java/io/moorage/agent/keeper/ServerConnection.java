@@ -82,7 +82,7 @@ final class ServerConnection {
                 yield true;
             }
             case Message.Request request -> {
-                reply(requestId, Keeper.refuse(RefusalCode.BAD_REQUEST, "Cannot answer before HELLO. Say it first."));
+                reply(requestId, Keeper.refuse(RefusalCode.BAD_REQUEST, "Cannot handle requests before the handshake. Send HELLO first."));
                 yield true;
             }
             case Message.Reply reply -> notForKeepers(requestId);
@@ -115,7 +115,7 @@ final class ServerConnection {
         reply(
                 requestId,
                 Keeper.refuse(
-                        RefusalCode.BAD_REQUEST, "Cannot take this message: only a keeper says it. Ask instead."));
+                        RefusalCode.BAD_REQUEST, "Cannot accept this message: only a keeper may send it. Send a request instead."));
         return true;
     }
 

@@ -27,20 +27,20 @@ public record StartRequest(
     public StartRequest {
         argv = List.copyOf(argv);
         env = Map.copyOf(env);
-        check(!argv.isEmpty() && argv.size() <= ARGUMENTS_MAX, "argv has 1 to " + ARGUMENTS_MAX + " entries");
-        check(env.size() <= VARIABLES_MAX, "env has up to " + VARIABLES_MAX + " variables");
-        check(!argv.get(0).isEmpty(), "the program is not empty");
-        check(argv.stream().noneMatch(StartRequest::holdsNul), "an argument holds no NUL");
+        check(!argv.isEmpty() && argv.size() <= ARGUMENTS_MAX, "argv must have 1 to " + ARGUMENTS_MAX + " entries");
+        check(env.size() <= VARIABLES_MAX, "env must have at most " + VARIABLES_MAX + " variables");
+        check(!argv.get(0).isEmpty(), "the program must not be empty");
+        check(argv.stream().noneMatch(StartRequest::holdsNul), "arguments must not contain NUL");
         check(
                 env.keySet().stream().noneMatch(name -> name.isEmpty() || name.contains("=") || holdsNul(name)),
-                "the name of a variable is not empty and holds neither '=' nor NUL");
-        check(env.values().stream().noneMatch(StartRequest::holdsNul), "the value of a variable holds no NUL");
-        check(cwd.isAbsolute() && stdoutPath.isAbsolute() && stderrPath.isAbsolute(), "its paths are absolute");
+                "variable names must not be empty or contain '=' or NUL");
+        check(env.values().stream().noneMatch(StartRequest::holdsNul), "variable values must not contain NUL");
+        check(cwd.isAbsolute() && stdoutPath.isAbsolute() && stderrPath.isAbsolute(), "paths must be absolute");
     }
 
     private static void check(boolean holds, String rule) {
         if (!holds) {
-            throw new IllegalArgumentException("Not a start request: " + rule + ".");
+            throw new IllegalArgumentException("Invalid start request: " + rule + ".");
         }
     }
 

@@ -82,7 +82,7 @@ public final class HostUsers {
             }
         }
         throw new IOException(
-                "Nothing here can run it as its user '%s': the agent's host needs the program setpriv of util-linux"
+                "Running a task as user '%s' requires setpriv (util-linux) on the agent host"
                         .formatted(name));
     }
 
@@ -101,7 +101,7 @@ public final class HostUsers {
                     .start();
         } catch (IOException e) {
             throw new IOException(
-                    "The agent's host has no program %s, which is needed to run a task as its user"
+                    "Program %s is required to run a task as its user, but was not found on the agent host"
                             .formatted(command[0]),
                     e);
         }

@@ -59,7 +59,7 @@ public final class IsolatorChain {
                     config.containerId().value(),
                     e);
             return new Preparation.Refused(
-                    "Cannot start container '%s': isolator '%s' failed with %s, which is a bug of it."
+                    "Cannot start container '%s': isolator '%s' failed with %s. This is a bug in the isolator."
                             .formatted(config.containerId().value(), isolator.name(), e));
         }
     }
@@ -94,7 +94,7 @@ public final class IsolatorChain {
             try {
                 method.accept(isolator);
             } catch (RuntimeException e) {
-                LOG.error("Isolator '{}' failed to {}.", isolator.name(), order, e);
+                LOG.error("Isolator '{}' failed in {}().", isolator.name(), order, e);
             }
         }
     }

@@ -29,7 +29,7 @@ public final class Turns implements AutoCloseable {
         try {
             var unused = loop.schedule(() -> take(turn), pause.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("This loop is closed; the next life asks what happened.");
+            LOG.debug("The event loop is closed; state will be recovered when the agent restarts.");
         }
     }
 
@@ -37,7 +37,7 @@ public final class Turns implements AutoCloseable {
         try {
             turn.run();
         } catch (RuntimeException e) {
-            LOG.error("A turn failed, which is a bug.", e);
+            LOG.error("Internal error in the runtime event loop. This is a bug.", e);
         }
     }
 
@@ -47,7 +47,7 @@ public final class Turns implements AutoCloseable {
         loop.shutdownNow();
         try {
             if (!loop.awaitTermination(CLOSING_MAX.toNanos(), TimeUnit.NANOSECONDS)) {
-                LOG.warn("A turn does not end.");
+                LOG.warn("Timed out waiting for the runtime event loop to stop.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

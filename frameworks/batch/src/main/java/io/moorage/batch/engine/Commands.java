@@ -31,7 +31,7 @@ public final class Commands {
         if (bytes > JobLimits.DEFINITION_BYTES_MAX) {
             return Result.refused(
                     Kind.INVALID,
-                    "The definition has %d bytes, at most %d are allowed. Use one command with an 'array' of indices, or move what is large into files.",
+                    "The job definition is too large: %d bytes (limit %d). Use one command with an 'array' of indices, or move large content into files.",
                     bytes,
                     JobLimits.DEFINITION_BYTES_MAX);
         }
@@ -48,18 +48,18 @@ public final class Commands {
             return Result.refused(
                     Kind.CONFLICT,
                     same.map(Job::removing).orElse(false)
-                            ? "Job '%s' is being removed; wait until its tasks have ended."
-                            : "There is a job '%s' already. Remove it first, or choose another id.",
+                            ? "Job '%s' is being removed. Wait for its tasks to terminate."
+                            : "Job '%s' already exists. Remove it first, or choose another ID.",
                     id);
         }
         if (state.jobs().size() >= JobLimits.JOBS_MAX) {
             return Result.refused(
-                    Kind.INVALID, "There are %d jobs, as many as are allowed. Remove one first.", JobLimits.JOBS_MAX);
+                    Kind.INVALID, "The limit of %d jobs has been reached. Remove a job first.", JobLimits.JOBS_MAX);
         }
         if (state.tasks() + definition.tasks() > JobLimits.TASKS_TOTAL_MAX) {
             return Result.refused(
                     Kind.INVALID,
-                    "The jobs have %d tasks; with these %d they had more than %d, which is the bound. Remove a job first.",
+                    "Existing jobs have %d tasks; adding %d would exceed the limit of %d. Remove a job first.",
                     state.tasks(),
                     definition.tasks(),
                     JobLimits.TASKS_TOTAL_MAX);
@@ -73,7 +73,7 @@ public final class Commands {
         if (missing.isPresent()) {
             return Result.refused(
                     Kind.INVALID,
-                    "Job '%s' is to run after '%s', which does not exist. Create that first, or leave it out.",
+                    "Job '%s' depends on job '%s', which does not exist. Create that job first, or remove the dependency.",
                     id,
                     missing.get());
         }
@@ -102,7 +102,7 @@ public final class Commands {
         var range = job.definition().work().range();
         if (indices.isPresent()
                 && (indices.get().first() < range.first() || indices.get().last() > range.last())) {
-            return Result.refused(Kind.INVALID, "Job '%s' has the indices %s, not %s.", id, range, indices.get());
+            return Result.refused(Kind.INVALID, "Job '%s' has indices %s, which do not cover %s.", id, range, indices.get());
         }
         var chosen = IntStream.range(0, job.tasks())
                 .filter(ordinal -> indices.isPresent()
@@ -113,7 +113,7 @@ public final class Commands {
             if (job.launches(ordinal) >= OutcomeChunk.LAUNCHES_MAX) {
                 return Result.refused(
                         Kind.CONFLICT,
-                        "Task %d of job '%s' was launched %d times, as often as is allowed. Make a new job of what is left.",
+                        "Task %d of job '%s' has reached the limit of %d launches. Submit the remaining tasks as a new job.",
                         range.index(ordinal),
                         id,
                         OutcomeChunk.LAUNCHES_MAX);
@@ -135,7 +135,7 @@ public final class Commands {
         if (!waiting.isEmpty() && job.filter(Job::succeeded).isEmpty()) {
             return Optional.of(Refusal.of(
                     Kind.CONFLICT,
-                    "Job '%s' is to run after '%s', which has not succeeded. Remove '%s' first."
+                    "Job '%s' depends on job '%s', which has not succeeded. Remove '%s' first."
                             .formatted(
                                     waiting.getFirst().id(),
                                     id,

@@ -43,7 +43,7 @@ public record Outcome(Kind kind, int detail) {
         /** @throws IllegalArgumentException if there is none of that number */
         static Kind of(int number) {
             if (number < 0 || number >= BY_NUMBER.length) {
-                throw new IllegalArgumentException("it names an outcome %d, which is none".formatted(number));
+                throw new IllegalArgumentException("unknown outcome code %d".formatted(number));
             }
             return BY_NUMBER[number];
         }
@@ -69,15 +69,15 @@ public record Outcome(Kind kind, int detail) {
 
     public String sentence() {
         return switch (kind) {
-            case NONE -> "has not ended";
+            case NONE -> "has not finished";
             case SUCCEEDED -> "succeeded";
             case EXITED -> "exited with code " + detail;
-            case SIGNALLED -> "was ended by signal " + detail;
-            case OUT_OF_MEMORY -> "was ended for using more memory than its limit";
-            case TIMED_OUT -> "was ended because it took too long";
+            case SIGNALLED -> "was killed by signal " + detail;
+            case OUT_OF_MEMORY -> "was killed for exceeding its memory limit";
+            case TIMED_OUT -> "was killed for exceeding its time limit";
             case KILLED -> "was killed";
             case NOT_STARTED -> "could not be started";
-            case UNKNOWN -> "ended unseen, its exit status is unknown";
+            case UNKNOWN -> "terminated with an unknown exit status";
         };
     }
 }

@@ -25,7 +25,7 @@ public final class StateLoader {
     private BatchState load() {
         stored.keySet().stream()
                 .filter(key -> ORDER.stream().noneMatch(key::startsWith))
-                .forEach(key -> state.setAside(key, "its key is unknown"));
+                .forEach(key -> state.setAside(key, "unknown record key"));
         var reader = new StateReader(StateCodec.VERSION, state::setAside);
         reader.readJson(of(StateKey.JOB), (key, json) -> state.restore(StateCodec.readJob(json)));
         reader.readJson(of(StateKey.COURSE), (key, json) -> StateCodec.readCourse(json, jobOf(key)));
@@ -52,7 +52,7 @@ public final class StateLoader {
         var id = new TaskId(key.substring(StateKey.TASK.length()));
         var task = StateCodec.readTask(StateKey.jobOf(key), id, json);
         if (!id.equals(jobOf(key).taskId(task.ordinal(), task.launch()))) {
-            throw new IllegalArgumentException("it is not what its key names");
+            throw new IllegalArgumentException("the record does not match its key");
         }
         state.restore(task);
     }
@@ -60,13 +60,13 @@ public final class StateLoader {
     private Job jobOf(String key) {
         var id = StateKey.jobOf(key);
         return state.job(id)
-                .orElseThrow(() -> new IllegalArgumentException("there is no readable job '%s'".formatted(id)));
+                .orElseThrow(() -> new IllegalArgumentException("job '%s' is missing or unreadable".formatted(id)));
     }
 
     private void setAsideWhole(String id) {
         stored.keySet().stream()
                 .filter(key -> StateKey.jobOf(key).equals(id))
-                .forEach(key -> state.setAside(key, "a record of its job cannot be read"));
+                .forEach(key -> state.setAside(key, "another record of the same job is unreadable"));
         state.forget(id);
     }
 }

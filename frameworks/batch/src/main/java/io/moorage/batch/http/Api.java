@@ -41,7 +41,7 @@ public final class Api {
     private static Response unknown(Call call) {
         return Answer.message(
                 404,
-                "%s %.200s is not answered here."
+                "No such endpoint: %s %.200s."
                         .formatted(call.method(), call.request().path()));
     }
 

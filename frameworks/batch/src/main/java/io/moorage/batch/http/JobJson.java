@@ -87,12 +87,12 @@ final class JobJson {
                 job.live().stream().filter(task -> !engine.settled(task)).count();
         if (unsettled > 0) {
             sentences.add(
-                    "%d tasks are on agents that have not been heard of since this master began to lead; they are kept."
+                    (unsettled == 1 ? "Keeping %d task on an agent that has not reregistered since this master became leader." : "Keeping %d tasks on agents that have not reregistered since this master became leader.")
                             .formatted(unsettled));
         }
         long unreachable = job.live().stream().filter(LiveTask::unreachable).count();
         if (unreachable > 0) {
-            sentences.add("%d tasks are on agents that cannot be reached; they are waited for.".formatted(unreachable));
+            sentences.add((unreachable == 1 ? "Waiting for %d task on an unreachable agent." : "Waiting for %d tasks on unreachable agents.").formatted(unreachable));
         }
         if (job.waiting() == 0 || job.removing()) {
             return sentences;
@@ -104,15 +104,15 @@ final class JobJson {
         }
         int free = job.definition().concurrency() - job.live().size();
         if (free <= 0) {
-            sentences.add("%d tasks wait because %d are under way, as many as its concurrency allows."
-                    .formatted(job.waiting(), job.live().size()));
+            sentences.add("%s waiting because the job has reached its concurrency limit (%d active)."
+                    .formatted(tasksAre(job.waiting()), job.live().size()));
         } else if (pausedUntil(job, now).isPresent()) {
-            sentences.add("%d tasks wait for %.1f s more, after agents could not start the last ones."
+            sentences.add("%s delayed for another %.1f s after recent launch failures."
                     .formatted(
-                            job.waiting(),
+                            tasksAre(job.waiting()),
                             Duration.between(now, pausedUntil(job, now).get()).toMillis() / 1000.0));
         } else {
-            sentences.add("%d tasks wait for an offer that is large enough.".formatted(job.waiting()));
+            sentences.add("%s waiting for an offer with enough resources.".formatted(tasksAre(job.waiting())));
             sentences.addAll(engine.refusals(job));
         }
         return sentences;
@@ -122,12 +122,16 @@ final class JobJson {
         return engine.state()
                 .job(id)
                 .filter(before -> before.over() && !before.succeeded())
-                .map(before -> "It waits for the success of job '%s', of which %d tasks failed: retry them."
+                .map(before -> "Waiting for job '%s' to succeed, but %d of its tasks failed. Retry the failed tasks."
                         .formatted(id, before.failed()))
-                .orElseGet(() -> "It waits for the success of job '%s'.".formatted(id));
+                .orElseGet(() -> "Waiting for job '%s' to succeed.".formatted(id));
     }
 
     private static Optional<Instant> pausedUntil(Job job, Instant now) {
         return job.pause().filter(pause -> !pause.due(now)).map(Backoff::notBefore);
+    }
+
+    private static String tasksAre(long count) {
+        return count == 1 ? "1 task is" : count + " tasks are";
     }
 }

@@ -133,6 +133,6 @@ final class JobRoutes {
                 ? new Result.Ok<>(range)
                 : Result.refused(
                         Kind.MALFORMED,
-                        "Say which tasks: {\"failed\": true} or {\"indices\": \"RANGE\"} with a range such as 7, 0-99 or 10-100:5.");
+                        "Specify the tasks to retry: {\"failed\": true} or {\"indices\": \"RANGE\"} with a range such as 7, 0-99 or 10-100:5.");
     }
 }

@@ -61,7 +61,7 @@ final class ResultRoutes {
                 ? new Result.Ok<>(Integer.parseInt(text.get()))
                 : Result.refused(
                         Kind.MALFORMED,
-                        "'%s' is '%.20s', but must be a whole number from %d to %d.",
+                        "'%s' is '%.20s', but must be an integer from %d to %d.",
                         name,
                         text.get(),
                         min,

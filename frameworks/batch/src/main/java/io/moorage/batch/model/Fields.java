@@ -53,23 +53,23 @@ final class Fields {
     String requiredText(String name, int lengthMax) {
         var text = text(name, lengthMax);
         if (!has(name) || text.map(String::isBlank).orElse(false)) {
-            invalid(name, "It must not be empty.");
+            invalid(name, "Must not be empty.");
         }
         return text.orElse("");
     }
 
     private Optional<String> text(JsonNode value, String at, int lengthMax) {
         if (!value.isTextual()) {
-            problems.add(at, "It must be a text.");
+            problems.add(at, "Must be a string.");
             return Optional.empty();
         }
         var text = value.textValue();
         if (text.length() > lengthMax) {
-            problems.add(at, "It has %d characters, at most %d are allowed. Shorten it.", text.length(), lengthMax);
+            problems.add(at, "Too long: %d characters (limit %d).", text.length(), lengthMax);
             return Optional.empty();
         }
         if (text.indexOf('\0') >= 0) {
-            problems.add(at, "It has a NUL character, which no process can be given. Remove it.");
+            problems.add(at, "Must not contain a NUL character, which cannot be passed to a process.");
             return Optional.empty();
         }
         return Optional.of(text);
@@ -83,7 +83,7 @@ final class Fields {
         if (!(value >= min && value <= max)) {
             invalid(
                     name,
-                    "It is %s, but must be a number from %s to %s.",
+                    "Invalid value %s: must be a number from %s to %s.",
                     shown(node.get(name)),
                     plain(min),
                     plain(max));
@@ -99,7 +99,7 @@ final class Fields {
         var value = node.get(name);
         double number = value.isNumber() ? value.doubleValue() : Double.NaN;
         if (!(number >= min && number <= max) || number != Math.rint(number)) {
-            invalid(name, "It is %s, but must be a whole number from %d to %d.", shown(value), min, max);
+            invalid(name, "Invalid value %s: must be an integer from %d to %d.", shown(value), min, max);
             return Optional.empty();
         }
         return Optional.of((int) number);
@@ -107,14 +107,14 @@ final class Fields {
 
     boolean bool(String name) {
         if (has(name) && !node.get(name).isBoolean()) {
-            invalid(name, "It must be true or false.");
+            invalid(name, "Must be true or false.");
         }
         return has(name) && node.get(name).asBoolean();
     }
 
     Optional<Fields> object(String name) {
         if (has(name) && !node.get(name).isObject()) {
-            invalid(name, "It must be an object.");
+            invalid(name, "Must be an object.");
             return Optional.empty();
         }
         return has(name) ? Optional.of(new Fields(node.get(name), at(name), problems)) : Optional.empty();
@@ -128,7 +128,7 @@ final class Fields {
         if (!array.isArray() || array.size() > max) {
             invalid(
                     name,
-                    array.isArray() ? "It has %d entries, at most %d are allowed." : "It must be a list.",
+                    array.isArray() ? "Too many entries: %d (limit %d)." : "Must be a list.",
                     array.size(),
                     max);
             return List.of();
@@ -142,7 +142,7 @@ final class Fields {
             if (entry.isObject()) {
                 objects.add(new Fields(entry, at(name) + "/" + objects.size(), problems));
             } else {
-                invalid(name, "Its entries must be objects.");
+                invalid(name, "Entries must be objects.");
             }
         }
         return objects;
@@ -163,7 +163,7 @@ final class Fields {
         if (object.isPresent() && object.get().node.size() > max) {
             invalid(
                     name,
-                    "It has %d entries, at most %d are allowed.",
+                    "Too many entries: %d (limit %d).",
                     object.get().node.size(),
                     max);
         } else if (object.isPresent()) {
@@ -190,7 +190,7 @@ final class Fields {
             if (!known.contains(name)) {
                 problems.add(
                         path + "/" + shorten(name),
-                        "The field is unknown; known here are %s.",
+                        "Unknown field. Valid fields: %s.",
                         new java.util.TreeSet<>(known));
             }
         });

@@ -19,7 +19,7 @@ public final class JobReader {
 
     public static Result<JobDefinition> read(JsonNode node) {
         if (!node.isObject()) {
-            return Result.refused(Kind.MALFORMED, "A job is a JSON object; send one.");
+            return Result.refused(Kind.MALFORMED, "The job definition must be a JSON object.");
         }
         var problems = new Problems();
         var fields = new Fields(node, "", problems);
@@ -63,7 +63,7 @@ public final class JobReader {
         var after = fields.texts("after", JobLimits.AFTER_MAX, JobLimits.NAME_LENGTH_MAX);
         for (var other : after) {
             if (!JobDefinition.legalId(other) || other.equals(id)) {
-                fields.invalid("after", "'%s' is no other job's id.", Fields.shorten(other));
+                fields.invalid("after", "'%s' must be the ID of another job.", Fields.shorten(other));
             }
         }
         return after.stream().distinct().toList();
@@ -74,7 +74,7 @@ public final class JobReader {
         if (!JobDefinition.legalId(id)) {
             fields.invalid(
                     "id",
-                    "Job id '%s' is not legal: it has 1 to %d letters of A to Z, digits, dashes and underscores, and begins with a letter or digit.",
+                    "Invalid job ID '%s': use 1 to %d ASCII letters, digits, dashes and underscores, starting with a letter or digit.",
                     Fields.shorten(id),
                     JobDefinition.ID_LENGTH_MAX);
         }
@@ -86,7 +86,7 @@ public final class JobReader {
             for (var other : List.of("command", "array")) {
                 if (fields.has(other)) {
                     fields.invalid(
-                            other, "'tasks' has a command each; leave this out, or give 'command' and 'array' alone.");
+                            other, "Cannot be combined with 'tasks', which lists one command per task. Use either 'tasks' or 'command' with 'array'.");
                 }
             }
             return readTasks(fields);
@@ -98,7 +98,7 @@ public final class JobReader {
     private static Optional<Work> readTasks(Fields fields) {
         var commands = fields.texts("tasks", JobLimits.LISTED_TASKS_MAX, JobLimits.COMMAND_LENGTH_MAX);
         if (commands.isEmpty() || commands.stream().anyMatch(String::isBlank)) {
-            fields.invalid("tasks", "It must be a list of 1 to %d commands, none empty.", JobLimits.LISTED_TASKS_MAX);
+            fields.invalid("tasks", "Must be a list of 1 to %d non-empty commands.", JobLimits.LISTED_TASKS_MAX);
             return Optional.empty();
         }
         return Optional.of(new Work.Listed(commands));
@@ -113,12 +113,12 @@ public final class JobReader {
         if (range.isEmpty()) {
             fields.invalid(
                     "array",
-                    "It is %s, but must be a count such as 100, or a range of indices such as \"0-99\" or \"10-100:5\".",
+                    "The value is %s, but must be a count such as 100, or a range of indices such as \"0-99\" or \"10-100:5\".",
                     given.isMissingNode() ? "absent" : Fields.shorten(given.toString()));
         } else if (range.get().count() > JobLimits.TASKS_MAX) {
             fields.invalid(
                     "array",
-                    "It has %d tasks, at most %d are allowed. Split it into several jobs.",
+                    "Too many tasks: %d (limit %d). Split the work into several jobs.",
                     range.get().count(),
                     JobLimits.TASKS_MAX);
         }
@@ -133,7 +133,7 @@ public final class JobReader {
         var at = retry.get();
         var attempts = at.integer("attempts", 1, JobLimits.ATTEMPTS_MAX);
         if (!at.has("attempts")) {
-            at.invalid("attempts", "Say how often a task is tried in all, from 1 to %d.", JobLimits.ATTEMPTS_MAX);
+            at.invalid("attempts", "Specify the total number of attempts per task, from 1 to %d.", JobLimits.ATTEMPTS_MAX);
         }
         var codes = new TreeSet<Integer>();
         for (var code : at.array("exitCodes", JobLimits.EXIT_CODE_MAX)) {
@@ -142,13 +142,13 @@ public final class JobReader {
             } else {
                 at.invalid(
                         "exitCodes",
-                        "%s is no exit code of a failure; those are whole numbers from 1 to %d.",
+                        "Invalid failure exit code %s: must be an integer from 1 to %d.",
                         Fields.shorten(code.toString()),
                         JobLimits.EXIT_CODE_MAX);
             }
         }
         if (at.has("exitCodes") && codes.isEmpty()) {
-            at.invalid("exitCodes", "It names no code. Leave it out to try again after any failure.");
+            at.invalid("exitCodes", "Must list at least one exit code. Omit the field to retry after any failure.");
         }
         at.refuseUnknown();
         return new RetryPolicy(attempts.orElse(1), codes);
@@ -157,12 +157,12 @@ public final class JobReader {
     private static JobContainer readContainer(Fields container) {
         var type = container.text("type", JobLimits.NAME_LENGTH_MAX).orElse("DOCKER");
         if (!type.equals("DOCKER") && !type.equals("MESOS")) {
-            container.invalid("type", "'%s' is unknown; choose DOCKER or MESOS.", Fields.shorten(type));
+            container.invalid("type", "Unknown container type '%s'. Use DOCKER or MESOS.", Fields.shorten(type));
         }
         var docker = container.object("docker");
         if (!container.has("docker")) {
             container.invalid(
-                    "docker", "A container needs an image; give {\"image\": NAME}, or leave the container out.");
+                    "docker", "A container needs an image. Specify {\"image\": NAME}, or omit the container.");
         }
         var volumes = container.objects("volumes", JobLimits.VOLUMES_MAX).stream()
                 .map(JobReader::readVolume)
@@ -192,7 +192,7 @@ public final class JobReader {
     private static JobContainer.Volume readVolume(Fields volume) {
         var mode = volume.text("mode", JobLimits.NAME_LENGTH_MAX).orElse("RW");
         if (!mode.equals("RO") && !mode.equals("RW")) {
-            volume.invalid("mode", "'%s' is unknown; choose RO or RW.", Fields.shorten(mode));
+            volume.invalid("mode", "Unknown volume mode '%s'. Use RO or RW.", Fields.shorten(mode));
         }
         var read = new JobContainer.Volume(
                 volume.requiredText("containerPath", JobLimits.VALUE_LENGTH_MAX),
@@ -217,7 +217,7 @@ public final class JobReader {
             } else {
                 fields.invalid(
                         "constraints",
-                        "%s is none; a constraint is [\"ATTRIBUTE or hostname\", \"IS\", \"VALUE\"], other operators are not built yet.",
+                        "Invalid constraint %s: expected [\"ATTRIBUTE or hostname\", \"IS\", \"VALUE\"]. Other operators are not supported yet.",
                         Fields.shorten(entry.toString()));
             }
         }

@@ -38,6 +38,6 @@ public record Refusal(Kind kind, String message, List<Problem> details) {
     }
 
     public static Refusal noJob(String id) {
-        return of(Kind.NOT_FOUND, "There is no job '%.80s'.".formatted(id));
+        return of(Kind.NOT_FOUND, "Job '%.80s' does not exist.".formatted(id));
     }
 }

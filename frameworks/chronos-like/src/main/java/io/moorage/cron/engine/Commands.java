@@ -77,7 +77,7 @@ public final class Commands {
         return job.isEmpty()
                 ? noJob(name)
                 : runs.runNow(turn, job.get(), arguments)
-                        .map(reason -> "Job '%s' does not run now. %s".formatted(name, reason.sentence()));
+                        .map(reason -> "Cannot run job '%s' now. %s".formatted(name, reason.sentence()));
     }
 
     /** Ends what runs of a job and cancels what waits. */
@@ -154,10 +154,10 @@ public final class Commands {
 
     private Optional<String> obstacle(Turn turn, Job job, Optional<Job> before) {
         if (state.quarantined(job.name())) {
-            return Optional.of("The record of job '%s' cannot be read; delete it first.".formatted(job.name()));
+            return Optional.of("The stored record of job '%s' cannot be read. Delete the job first.".formatted(job.name()));
         }
         if (before.isEmpty() && state.jobCount() >= JOBS_MAX) {
-            return Optional.of("There are %d jobs, as many as this framework takes. Delete those that are over."
+            return Optional.of("The limit of %d jobs has been reached. Delete finished jobs first."
                     .formatted(JOBS_MAX));
         }
         if (!state.roles().hasRoom(job.definition().role())) {
@@ -167,7 +167,7 @@ public final class Commands {
             case Scheduled scheduled
             when !job.disabled() && job.nextSlot().isEmpty() ->
                 Optional.of(
-                        "The schedule '%s' has no slot after %s: the job would never run. Give a later start, more repetitions or a day that comes, or disable the job."
+                        "The schedule '%s' has no run times after %s, so the job would never run. Use a later start, more repetitions or a date that exists, or disable the job."
                                 .formatted(scheduled.text(), turn.now()));
             case Scheduled scheduled -> Optional.empty();
             case Dependent dependent -> obstacle(job.name(), dependent.parents());
@@ -183,7 +183,7 @@ public final class Commands {
                     "Parent '%s' of job '%s' does not exist. Create it first.".formatted(missing.get(), name));
         }
         return ancestors(parents).contains(name)
-                ? Optional.of("Job '%s' would wait for itself: among the jobs that its parents %s wait for is '%s'."
+                ? Optional.of("Job '%s' would create a dependency cycle: its parents %s depend on '%s'."
                         .formatted(name, parents, name))
                 : Optional.empty();
     }

@@ -303,7 +303,7 @@ public final class CronState {
     }
 
     void restore(JobName name, Progress progress) {
-        var job = job(name).orElseThrow(() -> new IllegalArgumentException("its job is not there"));
+        var job = job(name).orElseThrow(() -> new IllegalArgumentException("the job does not exist"));
         jobs.put(name, job.with(progress));
     }
 

@@ -14,7 +14,7 @@ final class Explanation {
         var sentences = new ArrayList<String>();
         sentences.add(trigger(job));
         for (var instance : state.instances(job.name())) {
-            sentences.add("The run of %s is on agent '%s' (%s) as task '%s'%s."
+            sentences.add("The run scheduled for %s is on agent '%s' (%s) as task '%s'%s."
                     .formatted(
                             instance.run().due(),
                             instance.agentId().value(),
@@ -25,9 +25,9 @@ final class Explanation {
         for (var run : state.runs(job.name())) {
             sentences.add(
                     run.notBefore().isAfter(now)
-                            ? "The run of %s is tried again at %s; %d tries have failed."
+                            ? "The run scheduled for %s will be retried at %s (failed attempts: %d)."
                                     .formatted(run.due(), run.notBefore(), run.attempt())
-                            : "The run of %s waits for an offer that is good enough.".formatted(run.due()));
+                            : "The run scheduled for %s is waiting for a matching offer.".formatted(run.due()));
         }
         if (!state.runs(job.name()).isEmpty()) {
             state.ledgers().of(job.definition().demand()).ifPresent(ledger -> sentences.addAll(ledger.sentences()));
@@ -37,30 +37,30 @@ final class Explanation {
 
     private static String trigger(Job job) {
         if (job.finished()) {
-            return "Its last slot has passed: it runs no more by itself.";
+            return "The schedule has ended; the job will no longer run automatically.";
         }
         if (job.disabled()) {
-            return "It is disabled.";
+            return "The job is disabled.";
         }
         return switch (job.definition().trigger()) {
             case Trigger.Scheduled scheduled ->
-                job.nextSlot().map("Its next slot is at %s."::formatted).orElse("It has no slots left.");
+                job.nextSlot().map("The next run is scheduled for %s."::formatted).orElse("No more runs are scheduled.");
             case Trigger.Dependent dependent ->
-                "It runs when %s have succeeded; since its last run %s have."
+                "The job runs after its parents %s succeed. Succeeded since the last run: %s."
                         .formatted(dependent.parents(), job.progress().succeeded());
         };
     }
 
     private static String condition(Instance instance, Reconciliation<Instance> reconciliation) {
         if (!reconciliation.settled(instance)) {
-            return ", which has not been heard of since this master began to lead";
+            return "; the agent has not reregistered since this master became leader";
         }
         if (instance.unreachableSince().isPresent()) {
-            return ", which cannot be reached since "
+            return "; the agent has been unreachable since "
                     + instance.unreachableSince().get();
         }
         if (instance.stopping().isPresent()) {
-            return " and is being ended";
+            return " and is being killed";
         }
         return instance.running() ? "" : " and has not started yet";
     }

@@ -51,14 +51,14 @@ public sealed interface HistoryEntry {
 
     /** Why nothing was launched. */
     enum Reason {
-        LATE("It was later than epsilon allows, as after an outage."),
+        LATE("The run was overdue by more than 'epsilon', for example after an outage."),
         CONCURRENT(
-                "The run before was not over: it ran, or waited for an offer or for its next try. 'concurrent' is false."),
+                "The previous run was still active (running, or waiting for an offer or a retry) and 'concurrent' is false."),
         TOGETHER(
-                "It was decided late, as after an outage, together with a slot before it, which runs. 'concurrent' is false."),
+                "Several runs were overdue at once, for example after an outage. An earlier run took precedence because 'concurrent' is false."),
         DISABLED("The job was disabled."),
-        TOO_MANY("As many runs as are allowed were waiting or running."),
-        CANCELLED("It was cancelled before its launch.");
+        TOO_MANY("The limit on pending and active runs was reached."),
+        CANCELLED("The run was cancelled before launch.");
 
         private final String sentence;
 

@@ -146,7 +146,7 @@ final class StateCodec {
     }
 
     private static Run readRun(TaskId taskId, JsonNode json) {
-        var named = Run.named(taskId.value()).orElseThrow(() -> new IllegalArgumentException("its key names no run"));
+        var named = Run.named(taskId.value()).orElseThrow(() -> new IllegalArgumentException("the record key does not identify a run"));
         return new Run(
                 named.job(),
                 named.due(),

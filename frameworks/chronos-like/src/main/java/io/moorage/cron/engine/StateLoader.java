@@ -40,7 +40,7 @@ public final class StateLoader {
             case StateKey.RUN -> state.restore(StateCodec.readRun(json));
             case StateKey.INSTANCE -> state.restore(StateCodec.readInstance(new TaskId(rest), json));
             case StateKey.WAVE -> state.restore(StateCodec.readWave(json));
-            default -> throw new IllegalArgumentException("its key is unknown");
+            default -> throw new IllegalArgumentException("unknown record key");
         }
     }
 

@@ -138,7 +138,7 @@ final class Steering implements EventDispatcher.Planner {
             runs.lost(
                     turn,
                     instance,
-                    "Agent '%s' has not been reachable for %s."
+                    "Agent '%s' has been unreachable for %s."
                             .formatted(instance.agentId().value(), UNREACHABLE_MAX));
         } else {
             stop(turn, instance, instance.running() ? Stop.TIMED_OUT : Stop.STAGED_TOO_LONG);

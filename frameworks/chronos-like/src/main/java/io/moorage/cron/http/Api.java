@@ -40,7 +40,7 @@ public final class Api {
     /** What is answered where a request fell over a bug. */
     public static Response failure() {
         return ChronosAnswer.error(
-                500, "Internal Server Error", "The cron framework failed on this request; its log says how.");
+                500, "Internal Server Error", "Internal error in the cron framework. See the log for details.");
     }
 
     public Response handle(Turn turn, Request request) {
@@ -83,7 +83,7 @@ public final class Api {
             case Parsed.Document document ->
                 document.node() instanceof ObjectNode object
                         ? new Result.Ok<>(object)
-                        : Result.refused("The body is no JSON object; send one.");
+                        : Result.refused("The request body must be a JSON object.");
         };
     }
 

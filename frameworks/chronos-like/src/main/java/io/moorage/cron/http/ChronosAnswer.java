@@ -20,7 +20,7 @@ final class ChronosAnswer {
     }
 
     static Response unknown(Call call) {
-        return error(404, "Not Found", "%s is not answered here.".formatted(call.path()));
+        return error(404, "Not Found", "No such endpoint: %s.".formatted(call.path()));
     }
 
     static Response method(Call call, String allowed) {

@@ -38,7 +38,7 @@ final class TaskRoutes {
             case Result.Ok<ObjectNode> body ->
                 body.value().path("statusCode").isIntegralNumber()
                         ? ChronosAnswer.done(Optional.empty())
-                        : ChronosAnswer.bad("Field 'statusCode' must be a whole number.");
+                        : ChronosAnswer.bad("Field 'statusCode' must be an integer.");
         };
     }
 }

@@ -82,7 +82,7 @@ final class Fields {
     long integer(String name, long absent, long min, long max) {
         double value = number(name, (double) absent, (double) min, (double) max);
         if (value != Math.rint(value)) {
-            wrong("Field '%s' must be a whole number, but is %s.", name, shown(name));
+            wrong("Field '%s' must be an integer, but is %s.", name, shown(name));
         }
         return (long) value;
     }
@@ -122,7 +122,7 @@ final class Fields {
         }
         var array = node.get(name);
         if (!array.isArray() || array.size() > max) {
-            wrong("Field '%s' must be a list of at most %d.", name, max);
+            wrong("Field '%s' must be a list of at most %d entries.", name, max);
             return List.of();
         }
         return array.valueStream().toList();
@@ -130,13 +130,13 @@ final class Fields {
 
     private String asText(String name, JsonNode value, int lengthMax) {
         if (value.isContainerNode() || value.isNull()) {
-            wrong("Field '%s' must be a text, but is %s.", name, shown(name));
+            wrong("Field '%s' must be a string, but is %s.", name, shown(name));
         } else if (value.asText().length() > lengthMax) {
             wrong(
-                    "Field '%s' has %d characters, at most %d are allowed.",
+                    "Field '%s' is too long: %d characters (limit %d).",
                     name, value.asText().length(), lengthMax);
         } else if (value.asText().indexOf('\0') >= 0) {
-            wrong("Field '%s' has a NUL character, which no process can be given.", name);
+            wrong("Field '%s' must not contain a NUL character, which cannot be passed to a process.", name);
         } else {
             return value.asText();
         }

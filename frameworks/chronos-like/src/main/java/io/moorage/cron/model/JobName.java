@@ -12,7 +12,7 @@ public record JobName(String value) implements Comparable<JobName> {
 
     public JobName {
         if (!legal(value)) {
-            throw new IllegalArgumentException("'%s' is no job name.".formatted(value));
+            throw new IllegalArgumentException("Invalid job name '%s'.".formatted(value));
         }
     }
 
@@ -20,7 +20,7 @@ public record JobName(String value) implements Comparable<JobName> {
         return legal(text)
                 ? new Result.Ok<>(new JobName(text))
                 : Result.refused(
-                        "'%.80s' is no job name: use 1 to %d letters and digits of ASCII, underscores, dots and dashes, and more than dots.",
+                        "Invalid job name '%.80s': use 1 to %d ASCII letters, digits, underscores, dots and dashes. The name must not consist only of dots.",
                         text, LENGTH_MAX);
     }
 

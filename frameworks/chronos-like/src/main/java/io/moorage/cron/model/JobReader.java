@@ -44,7 +44,7 @@ public final class JobReader {
     public static Result<JobDefinition> readScheduled(ObjectNode json, Instant now) {
         var job = Fields.of(json);
         if (job.has("parents") && !job.node().get("parents").isEmpty()) {
-            job.wrong("The job has parents; send it to /v1/scheduler/dependency, or leave them out.");
+            job.wrong("The job has parents. Submit it to /v1/scheduler/dependency, or remove 'parents'.");
         }
         return read(job, readSchedule(job, now));
     }
@@ -53,7 +53,7 @@ public final class JobReader {
     public static Result<JobDefinition> readDependent(ObjectNode json) {
         var job = Fields.of(json);
         if (job.has("schedule") && !job.node().get("schedule").asText().isEmpty()) {
-            job.wrong("The job has a schedule; send it to /v1/scheduler/iso8601, or leave it out.");
+            job.wrong("The job has a schedule. Submit it to /v1/scheduler/iso8601, or remove 'schedule'.");
         }
         var parents = new TreeSet<JobName>();
         for (var parent : job.texts("parents", JobLimits.PARENTS_MAX, JobLimits.NAME_LENGTH_MAX)) {
@@ -93,7 +93,7 @@ public final class JobReader {
         int chars = job.node().toString().length();
         if (chars > JobLimits.DEFINITION_CHARS_MAX) {
             job.wrong(
-                    "The definition has %d characters, at most %d are allowed. Move what is large into files.",
+                    "The definition is too large: %d characters (limit %d). Move large content into files.",
                     chars, JobLimits.DEFINITION_CHARS_MAX);
         }
         return job.problem()
@@ -144,7 +144,7 @@ public final class JobReader {
         } catch (DateTimeException noDuration) {
             // The same sentence as for any other text that is no length of time.
         }
-        job.wrong("Field 'epsilon' is '%.60s', but must be a length of time up to ten years such as PT60S.", text);
+        job.wrong("Field 'epsilon' is '%.60s', but must be a duration of at most ten years, such as PT60S.", text);
         return EPSILON;
     }
 
@@ -155,7 +155,7 @@ public final class JobReader {
             job.wrong("Field 'command' must not be empty.");
         } else if (ADDRESS.matcher(line).matches()) {
             job.wrong(
-                    "Field 'command' is an address: commands are not fetched yet. Name it in 'uris', and write how it is run.");
+                    "Field 'command' is a URL, but fetching commands is not supported yet. Add the URL to 'uris' and set 'command' to run the downloaded file.");
         }
         return new Command(
                 line,
@@ -174,10 +174,10 @@ public final class JobReader {
         var uris = job.texts("uris", JobLimits.VOLUMES_MAX, JobLimits.TEXT_LENGTH_MAX);
         var both = fetch.stream().map(FetchUri::value).toList();
         if (!fetch.isEmpty() && !uris.isEmpty() && !both.equals(uris)) {
-            job.wrong("Fields 'fetch' and 'uris' say different things; give one of them.");
+            job.wrong("Fields 'fetch' and 'uris' conflict. Specify only one of them.");
         }
         if (uris.stream().anyMatch(String::isBlank)) {
-            job.wrong("An address in field 'uris' is empty.");
+            job.wrong("Field 'uris' contains an empty URI.");
             return List.of();
         }
         return fetch.isEmpty() ? uris.stream().map(FetchUri::of).toList() : fetch;
@@ -203,7 +203,7 @@ public final class JobReader {
             var name = variable.text("name", "", JobLimits.TEXT_LENGTH_MAX);
             if (name.isEmpty() || name.indexOf('=') >= 0) {
                 job.wrong(
-                        "An environment variable is named '%.60s': a name is not empty and has no equals sign.", name);
+                        "Invalid environment variable name '%.60s': must not be empty or contain an equals sign.", name);
             }
             environment.put(name, variable.text("value", "", JobLimits.TEXT_LENGTH_MAX));
         }
@@ -218,7 +218,7 @@ public final class JobReader {
         }
         var image = container.text("image", "", JobLimits.TEXT_LENGTH_MAX);
         if (image.isBlank()) {
-            container.wrong("A container needs an image; give its name.");
+            container.wrong("A container needs an image. Specify the image name.");
         }
         return new JobContainer(
                 type,
@@ -250,7 +250,7 @@ public final class JobReader {
 
     private static ContainerInfo.Volume readVolume(Fields volume) {
         if (volume.has("external") || volume.has("persistent")) {
-            volume.wrong("Only volumes of the host are supported; give a hostPath.");
+            volume.wrong("Only host volumes are supported. Specify a hostPath.");
         }
         var hostPath = volume.text("hostPath", "", JobLimits.TEXT_LENGTH_MAX);
         var containerPath = volume.text("containerPath", "", JobLimits.TEXT_LENGTH_MAX);
@@ -271,7 +271,7 @@ public final class JobReader {
                     .ifPresentOrElse(
                             constraints::add,
                             () -> job.wrong(
-                                    "Constraint %.200s is not of the form [attribute, operator, value] with one of %s and a legal value.",
+                                    "Invalid constraint %.200s: expected [attribute, operator, value] with one of the operators %s and a valid value.",
                                     parts, OPERATORS));
         }
         return constraints;

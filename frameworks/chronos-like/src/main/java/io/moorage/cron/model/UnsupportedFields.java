@@ -38,7 +38,7 @@ final class UnsupportedFields {
         new TreeMap<>(harmless).forEach((name, isHarmless) -> {
             if (fields.has(name) && !isHarmless.test(fields.node().get(name))) {
                 fields.wrong(
-                        "Field '%s' is known but not acted on yet. Leave it out, or keep this job elsewhere.", name);
+                        "Field '%s' is not supported yet. Remove the field, or run this job on another scheduler.", name);
             }
         });
     }

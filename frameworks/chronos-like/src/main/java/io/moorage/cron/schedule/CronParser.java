@@ -88,8 +88,7 @@ final class CronParser {
         var parts = List.of(line.trim().split("\\s+"));
         if (parts.size() != 5) {
             return Result.refused(
-                    "'%s' is no schedule: a cron line has five fields (minute, hour, day of month, month, day of week) or is one of %s; "
-                            + "an ISO-8601 repeating interval begins with R.",
+                    "Invalid schedule '%s': expected a cron expression with five fields (minute, hour, day of month, month, day of week), one of %s, or an ISO-8601 repeating interval starting with R.",
                     text, NAMED.keySet().stream().sorted().toList());
         }
         var fields = List.of(MINUTE, HOUR, DAY_OF_MONTH, MONTH, DAY_OF_WEEK);
@@ -98,7 +97,7 @@ final class CronParser {
             bits[i] = fields.get(i).bits(parts.get(i));
             if (bits[i] == 0) {
                 return Result.refused(
-                        "'%s' in '%s' is no %s: give numbers from %d to %d, ranges such as 1-5, lists with commas, or steps such as */2.",
+                        "'%s' in '%s' is not a valid %s: use numbers from %d to %d, ranges such as 1-5, comma-separated lists, or steps such as */2.",
                         parts.get(i),
                         text,
                         fields.get(i).name(),

@@ -42,13 +42,13 @@ final class IntervalParser {
         var matcher = INTERVAL.matcher(text);
         if (!matcher.matches()) {
             return Result.refused(
-                    "'%s' is no repeating interval: write R[n]/[start]/period, such as R/2026-01-01T02:30:00Z/P1D or R5//PT1H.",
+                    "Invalid repeating interval '%s': expected R[n]/[start]/period, such as R/2026-01-01T02:30:00Z/P1D or R5//PT1H.",
                     text);
         }
         var start = start(matcher.group(2), zone, now);
         if (start.isEmpty()) {
             return Result.refused(
-                    "The start '%s' of '%s' is no time from %d to %d: write 2026-01-01T02:30:00Z, leave the offset or the time of day out, or all of it for now.",
+                    "Invalid start time '%s' in '%s': expected a time in the years %d to %d, such as 2026-01-01T02:30:00Z. The offset and time of day are optional; an empty start means now.",
                     matcher.group(2), text, FIRST_YEAR, LAST_YEAR);
         }
         long repetitions = matcher.group(1).isEmpty() ? RepeatingInterval.FOR_EVER : Long.parseLong(matcher.group(1));
@@ -69,7 +69,7 @@ final class IntervalParser {
         boolean tooShort = step.months() == 0 && step.days() == 0 && step.time().compareTo(PERIOD_MIN) < 0;
         return tooShort && !(once && step.zero())
                 ? Result.refused(
-                        "The period '%s' is shorter than %s, which is the least there can be between two runs.",
+                        "The period '%s' is shorter than %s, the minimum interval between runs.",
                         step.text(), PERIOD_MIN)
                 : new Result.Ok<>(interval);
     }
@@ -90,7 +90,7 @@ final class IntervalParser {
             }
         }
         return Result.refused(
-                "'%s' is no period: write P, then years, months, weeks or days, then T and hours, minutes or seconds, such as P1M, PT30M or P1DT12H.",
+                "Invalid period '%s': expected an ISO-8601 duration (P, then years, months, weeks or days, then T and hours, minutes or seconds), such as P1M, PT30M or P1DT12H.",
                 text);
     }
 

@@ -21,12 +21,12 @@ public final class ScheduleReader {
      */
     public static Result<Schedule> read(String text, String zone, Instant now) {
         if (text.length() > LENGTH_MAX) {
-            return Result.refused("The schedule has %d characters, at most %d are allowed.", text.length(), LENGTH_MAX);
+            return Result.refused("The schedule is too long: %d characters (limit %d).", text.length(), LENGTH_MAX);
         }
         Optional<ZoneId> found = zone.isEmpty() ? Optional.empty() : zone(zone);
         if (found.isEmpty() && !zone.isEmpty()) {
             return Result.refused(
-                    "'%.60s' is no time zone; give a name such as Europe/Berlin or an offset such as +01:00.", zone);
+                    "Unknown time zone '%.60s'. Use a name such as Europe/Berlin or an offset such as +01:00.", zone);
         }
         return text.startsWith("R")
                 ? IntervalParser.parse(text, found, now)

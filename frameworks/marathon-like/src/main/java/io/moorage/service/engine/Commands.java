@@ -76,7 +76,7 @@ public final class Commands {
         if (body.size() > AppLimits.APPS_TOGETHER_MAX) {
             return refuse(
                     Kind.INVALID,
-                    "There are %d apps in the list, at most %d are allowed. Send a part at a time."
+                    "Too many apps in one request: %d (limit %d). Send them in smaller batches."
                             .formatted(body.size(), AppLimits.APPS_TOGETHER_MAX));
         }
         var changes = changes(turn);
@@ -135,7 +135,7 @@ public final class Commands {
             } else if (before.size() < 2) {
                 return refuse(
                         Kind.INVALID,
-                        "What app '%s' was before is not known any more. Give its definition again."
+                        "The previous version of app '%s' is no longer available. Submit its definition again."
                                 .formatted(step.appId()));
             } else {
                 changes.want(before.get(before.size() - 2).definition());

@@ -60,7 +60,7 @@ final class ConstraintDecider implements Decider<Candidate> {
                 : no(
                         constraint,
                         offer,
-                        "its %s is '%s', which %d of %d instances have"
+                        "its %s is '%s' (instances with that value: %d of %d)"
                                 .formatted(constraint.field(), value, same, others.size()));
     }
 

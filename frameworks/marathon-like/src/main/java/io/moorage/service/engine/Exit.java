@@ -25,7 +25,7 @@ public record Exit(
     }
 
     public String sentence() {
-        var how = exit.map(Exit::describe).orElse("ended as " + state);
+        var how = exit.map(Exit::describe).orElse("terminated in state " + state);
         return "Task '%s' on agent '%s' (%s) %s%s.".formatted(taskId.value(), agentId.value(), host, how, suffix());
     }
 
@@ -38,9 +38,9 @@ public record Exit(
     private static String describe(ExitStatus exit) {
         return switch (exit) {
             case ExitStatus.Exited exited -> "exited with code " + exited.code();
-            case ExitStatus.Signalled signalled -> "was ended by signal " + signalled.signal();
-            case ExitStatus.OutOfMemory oom -> "was ended for using more memory than its limit";
-            case ExitStatus.Unknown unknown -> "ended unseen, its exit status is unknown";
+            case ExitStatus.Signalled signalled -> "was killed by signal " + signalled.signal();
+            case ExitStatus.OutOfMemory oom -> "was killed for exceeding its memory limit";
+            case ExitStatus.Unknown unknown -> "terminated with an unknown exit status";
         };
     }
 }

@@ -38,13 +38,13 @@ public record Explanation(
         long running =
                 instances.stream().filter(i -> i.running() && !i.stopping()).count();
         sentences.add(
-                "%d of %d instances run.".formatted(running, app.definition().instances()));
+                (app.definition().instances() == 1 ? "%d of %d instance running." : "%d of %d instances running.").formatted(running, app.definition().instances()));
         long stopping = instances.stream().filter(Instance::stopping).count();
         if (stopping > 0) {
-            sentences.add("%d are stopping and hold their places until they are gone.".formatted(stopping));
+            sentences.add("%s stopping and will count toward placement until terminated.".formatted(instancesAre(stopping)));
         }
         if (unheardOf > 0) {
-            sentences.add("%d are on agents that have not been heard of since this master began to lead; they are kept."
+            sentences.add((unheardOf == 1 ? "Keeping %d instance on an agent that has not reregistered since this master became leader." : "Keeping %d instances on agents that have not reregistered since this master became leader.")
                     .formatted(unheardOf));
         }
         var pending = waiting == 0
@@ -66,12 +66,16 @@ public record Explanation(
             return;
         }
         if (ledger.processed() == 0) {
-            sentences.add("%d wait for an offer, and none has come yet.".formatted(waiting));
+            sentences.add("%s waiting for an offer; none received yet.".formatted(instancesAre(waiting)));
             return;
         }
         var refused = ledger.sentences();
         sentences.add(
-                "%d wait for an offer that is good enough; %d agents were not.".formatted(waiting, refused.size()));
+                "%s waiting for a matching offer; %d %s did not match.".formatted(instancesAre(waiting), refused.size(), refused.size() == 1 ? "agent" : "agents"));
         sentences.addAll(refused);
+    }
+
+    private static String instancesAre(long count) {
+        return count == 1 ? "1 instance is" : count + " instances are";
     }
 }

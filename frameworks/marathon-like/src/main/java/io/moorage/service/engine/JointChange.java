@@ -103,7 +103,7 @@ final class JointChange {
         if (steps.size() > APPS_MAX) {
             refuse(tooMuch("%d apps".formatted(steps.size()), APPS_MAX));
         } else if (chars > DEFINITIONS_CHARS_MAX) {
-            refuse(tooMuch("definitions of %d characters".formatted(chars), DEFINITIONS_CHARS_MAX));
+            refuse(tooMuch("%d characters of app definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
         }
         return refusal.<Result<List<Step>>>map(Result.Refused::new)
                 .orElseGet(() -> new Result.Ok<>(List.copyOf(steps)));
@@ -144,7 +144,7 @@ final class JointChange {
         }
         known.add(app);
         if (next.put(app.id(), app) != null) {
-            refuse(Refusal.of(Kind.INVALID, "App '%s' is given twice. Leave one out.".formatted(app.id())));
+            refuse(Refusal.of(Kind.INVALID, "App '%s' is listed twice. Remove the duplicate.".formatted(app.id())));
         }
         note(app.version());
         chars += AppWriter.write(app.definition()).toString().length();
@@ -159,12 +159,12 @@ final class JointChange {
     private Optional<Refusal> judge(AppDefinition given, Optional<App> current) {
         if (current.isEmpty() && state.quarantined(given.id())) {
             return Optional.of(Refusal.of(
-                    Kind.DUPLICATE, "The record of app '%s' cannot be read; delete it first.".formatted(given.id())));
+                    Kind.DUPLICATE, "The stored record of app '%s' cannot be read. Delete the app first.".formatted(given.id())));
         }
         if (current.isEmpty() && apps >= Commands.APPS_MAX) {
             return Optional.of(Refusal.of(
                     Kind.INVALID,
-                    "There are %d apps, as many as are allowed. Delete one first.".formatted(Commands.APPS_MAX)));
+                    "The limit of %d apps has been reached. Delete an app first.".formatted(Commands.APPS_MAX)));
         }
         var role = given.roles().role();
         if (!roles.contains(role) && roles.size() >= RoleUse.ROLES_MAX) {
@@ -191,13 +191,13 @@ final class JointChange {
     private static Refusal tooMuch(String what, int max) {
         return Refusal.of(
                 Kind.INVALID,
-                "This would change %s at once, at most %d are allowed. Change a part at a time.".formatted(what, max));
+                "Cannot change %s at once (limit %d). Split the change into smaller requests.".formatted(what, max));
     }
 
     private static Refusal noPort() {
         return Refusal.invalidObject(
                 "/portDefinitions",
-                "Every service port from %d to %d is taken. Name a port of your own."
+                "All service ports from %d to %d are in use. Specify a port explicitly."
                         .formatted(ServicePorts.FIRST, ServicePorts.LAST));
     }
 

@@ -68,6 +68,6 @@ final class PortAssignment {
             }
             rest -= range.count();
         }
-        throw new IllegalArgumentException("There are only %d ports, not %d.".formatted(offered.count(), index + 1));
+        throw new IllegalArgumentException("Not enough ports: %d offered, %d needed.".formatted(offered.count(), index + 1));
     }
 }

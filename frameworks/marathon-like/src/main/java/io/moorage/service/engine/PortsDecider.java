@@ -27,7 +27,7 @@ final class PortsDecider implements Decider<Candidate> {
         int needed = app.networking().ports().size();
         return offered.count() >= needed
                 ? Verdict.YES
-                : no("agent '%s' offers %d ports, %d are needed"
+                : no("agent '%s' has too few ports: %d offered, %d needed"
                         .formatted(offer.agentId().value(), offered.count(), needed));
     }
 

@@ -29,7 +29,7 @@ public final class StateLoader {
         } else if (key.startsWith(StateKey.HISTORY)) {
             state.restore(new AppId(key.substring(StateKey.HISTORY.length())), StateCodec.readHistory(json));
         } else {
-            throw new IllegalArgumentException("its key is unknown");
+            throw new IllegalArgumentException("unknown record key");
         }
     }
 }

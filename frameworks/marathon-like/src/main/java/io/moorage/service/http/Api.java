@@ -79,7 +79,7 @@ public final class Api {
     static Response unknown(Call call) {
         return Answer.message(
                 404,
-                "%s %s is not answered here"
+                "No such endpoint: %s %s"
                         .formatted(call.method(), call.request().path()));
     }
 

@@ -72,7 +72,7 @@ record AppFilter(Optional<String> id, Optional<String> cmd, List<Predicate<Map<S
     private static Result<AppFilter> refused(String part) {
         return new Result.Refused<>(Refusal.of(
                 Refusal.Kind.MALFORMED,
-                "The label selector '%.60s' cannot be read; write 'a==b', 'a!=b', 'a in (b,c)', 'a notin (b,c)' or 'a'"
+                "Invalid label selector '%.60s'; use 'a==b', 'a!=b', 'a in (b,c)', 'a notin (b,c)' or 'a'"
                         .formatted(part)));
     }
 }

@@ -157,7 +157,7 @@ final class AppRoutes {
         return AppId.parse(text)
                 .map(then)
                 .orElseGet(() -> MarathonAnswer.refused(Refusal.invalidObject(
-                        "/id", "App id '%.60s' is not legal: %s.".formatted(text, AppId.problem(text)))));
+                        "/id", "Invalid app ID '%.60s': %s.".formatted(text, AppId.problem(text)))));
     }
 
     static Response withBody(Call call, Function<JsonNode, Response> then) {
@@ -165,7 +165,7 @@ final class AppRoutes {
         if (foreign.isPresent()) {
             return MarathonAnswer.refused(Refusal.of(
                     Refusal.Kind.NO_JSON,
-                    "The body is sent as '%s', but %s %s takes JSON. Send the header 'Content-Type: application/json'."
+                    "Unsupported content type '%s': %s %s requires JSON. Send the header 'Content-Type: application/json'."
                             .formatted(foreign.get(), call.method(), call.path())));
         }
         return switch (call.body()) {

@@ -20,7 +20,7 @@ enum RejectReason {
             case MEMORY -> InsufficientMemory;
             case DISK -> InsufficientDisk;
             case PORTS -> InsufficientPorts;
-            case OTHER -> throw new IllegalArgumentException("Apps have no decider of that kind.");
+            case OTHER -> throw new IllegalArgumentException("This kind of placement check does not apply to apps.");
         };
     }
 }

@@ -108,7 +108,7 @@ final class TaskRoutes {
         for (var id : ids) {
             if (!id.isTextual() || AppId.ofTask(id.textValue()).isEmpty()) {
                 return Answer.message(
-                        400, "'%.255s' is no task id; give ids as /v2/tasks shows them".formatted(id.asText()));
+                        400, "Invalid task ID '%.255s'; use the IDs listed by /v2/tasks".formatted(id.asText()));
             }
             find(id.textValue()).filter(i -> !chosen.contains(i)).ifPresent(chosen::add);
         }
@@ -119,7 +119,7 @@ final class TaskRoutes {
         if (instances.size() > KILLS_MAX) {
             return Answer.message(
                     422,
-                    "This would kill %d tasks, at most %d are allowed in one request. Name fewer, or restart or scale their app."
+                    "Cannot kill %d tasks in one request (limit %d). Specify fewer tasks, or restart or scale the app."
                             .formatted(instances.size(), KILLS_MAX));
         }
         boolean scale = call.flag("scale", false);

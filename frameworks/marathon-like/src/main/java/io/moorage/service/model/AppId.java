@@ -18,7 +18,7 @@ public record AppId(String value) implements Comparable<AppId> {
     public AppId {
         var problem = problem(value);
         if (!problem.isEmpty() || !value.equals(normalize(value))) {
-            throw new IllegalArgumentException("App id '%s' is not legal: %s.".formatted(value, problem));
+            throw new IllegalArgumentException("Invalid app ID '%s': %s.".formatted(value, problem));
         }
     }
 
@@ -30,11 +30,11 @@ public record AppId(String value) implements Comparable<AppId> {
     /** What is wrong with a path, empty if nothing is. */
     public static String problem(String text) {
         if (text.length() > LENGTH_MAX) {
-            return "it has %d characters, at most %d are allowed; shorten it".formatted(text.length(), LENGTH_MAX);
+            return "too long (%d characters, limit %d)".formatted(text.length(), LENGTH_MAX);
         }
         var path = normalize(text);
         if (path.equals("/")) {
-            return "it is empty; give a path such as '/web'";
+            return "must not be empty; use a path such as '/web'";
         }
         for (var segment : path.substring(1).split("/", -1)) {
             for (var label : segment.split("\\.", -1)) {
@@ -45,7 +45,7 @@ public record AppId(String value) implements Comparable<AppId> {
             }
         }
         var last = path.substring(path.lastIndexOf('/') + 1);
-        return RESERVED.contains(last) ? "its last segment '%s' is reserved; choose another name".formatted(last) : "";
+        return RESERVED.contains(last) ? "the last segment '%s' is reserved; choose another name".formatted(last) : "";
     }
 
     /** The path as it stands in task ids. Segments have no underscore, so clients can turn it back. */

@@ -109,12 +109,12 @@ public final class AppReader {
         }
         var problem = AppId.problem(text.get());
         if (!problem.isEmpty()) {
-            app.invalidAt("id", "App id '%s' is not legal: %s.", Cursor.shorten(text.get()), problem);
+            app.invalidAt("id", "Invalid app ID '%s': %s.", Cursor.shorten(text.get()), problem);
             return pathId;
         }
         var id = AppId.parse(text.get());
         if (pathId.isPresent() && !pathId.equals(id)) {
-            app.invalidAt("id", "It is '%s', but the path names '%s'. Make them agree.", text.get(), pathId.get());
+            app.invalidAt("id", "The ID '%s' must match '%s' in the request path.", text.get(), pathId.get());
         }
         return id;
     }
@@ -125,7 +125,7 @@ public final class AppReader {
         if (chars > AppLimits.ENV_CHARS_MAX) {
             app.invalidAt(
                     "env",
-                    "It has %d characters in all, at most %d are allowed. Move some into a file.",
+                    "The environment is too large: %d characters (limit %d). Move some variables into a file.",
                     chars,
                     AppLimits.ENV_CHARS_MAX);
         }
@@ -134,7 +134,7 @@ public final class AppReader {
                 .findFirst()
                 .ifPresent(name -> app.invalidAt(
                         "env",
-                        "The name '%s' has an equals sign, which no environment can hold.",
+                        "Variable name '%s' must not contain an equals sign.",
                         Cursor.shorten(name)));
         return env;
     }
@@ -160,7 +160,7 @@ public final class AppReader {
         if (app.has("unreachableStrategy")
                 && app.node().get("unreachableStrategy").isTextual()) {
             if (!app.node().get("unreachableStrategy").textValue().equals("disabled")) {
-                app.invalidAt("unreachableStrategy", "Give \"disabled\" or an object of two times.");
+                app.invalidAt("unreachableStrategy", "Must be \"disabled\" or an object with inactiveAfterSeconds and expungeAfterSeconds.");
             }
             return new UnreachableStrategy.Disabled();
         }
@@ -170,7 +170,7 @@ public final class AppReader {
                     int expunge = strategy.integer("expungeAfterSeconds", 0, 0, AppLimits.SECONDS_MAX);
                     if (inactive > expunge) {
                         strategy.invalid(
-                                "inactiveAfterSeconds is %d, but must not exceed expungeAfterSeconds, which is %d.",
+                                "inactiveAfterSeconds (%d) must not exceed expungeAfterSeconds (%d).",
                                 inactive, expunge);
                     }
                     return new UnreachableStrategy.After(inactive, expunge);
@@ -183,7 +183,7 @@ public final class AppReader {
                 .map(name -> RoleClaim.readRole(name, problem -> app.invalidAt("role", "%s", problem)));
         var accepted = app.texts("acceptedResourceRoles", AppLimits.CONSTRAINTS_MAX, AppLimits.NAME_LENGTH_MAX);
         if (app.has("acceptedResourceRoles") && accepted.isEmpty()) {
-            app.invalidAt("acceptedResourceRoles", "It must not be empty; name a role or leave the field out.");
+            app.invalidAt("acceptedResourceRoles", "Must not be empty. Specify a role or omit the field.");
         }
         var others = accepted.stream()
                 .filter(name -> !name.equals("*"))
@@ -194,7 +194,7 @@ public final class AppReader {
         if (others.stream().anyMatch(other -> !own.equals(Optional.of(other)))) {
             app.invalidAt(
                     "acceptedResourceRoles",
-                    "An app is in one role: besides \"*\" only '%s' can be accepted.",
+                    "An app can only accept resources of \"*\" and its own role, '%s'.",
                     Cursor.shorten(own.orElse(Role.DEFAULT).value()));
         }
         return new AppRoles(role, accepted);
@@ -204,11 +204,11 @@ public final class AppReader {
             Cursor app, Optional<String> cmd, List<String> args, Optional<AppContainer> container) {
         boolean image = container.map(c -> !c.image().isEmpty()).orElse(false);
         if (cmd.isPresent() && !args.isEmpty()) {
-            app.invalid("AppDefinition must have either cmd or args, not both. Leave one out.");
+            app.invalid("AppDefinition must have either cmd or args, not both. Remove one of them.");
         } else if (cmd.isEmpty() && args.isEmpty() && !image) {
             app.invalid("AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
         } else if (cmd.map(String::isBlank).orElse(false)) {
-            app.invalidAt("cmd", "It must not be empty.");
+            app.invalidAt("cmd", "Must not be empty.");
         }
     }
 
@@ -220,7 +220,7 @@ public final class AppReader {
         int chars = app.node().toString().length();
         if (chars > AppLimits.DEFINITION_CHARS_MAX) {
             app.invalid(
-                    "The definition has %d characters, at most %d are allowed. Move what is large into files.",
+                    "The definition is too large: %d characters (limit %d). Move large content into files.",
                     chars, AppLimits.DEFINITION_CHARS_MAX);
         }
     }

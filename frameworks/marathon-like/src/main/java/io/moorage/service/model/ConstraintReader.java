@@ -23,13 +23,13 @@ final class ConstraintReader {
                     .flatMap(Optional::stream)
                     .toList();
             if (parts.size() < 2) {
-                entry.invalid("A constraint is [field, operator] or [field, operator, value].");
+                entry.invalid("A constraint must be [field, operator] or [field, operator, value].");
             } else {
                 readOne(entry, parts).ifPresent(constraints::add);
             }
         }
         if (new HashSet<>(constraints).size() != constraints.size()) {
-            app.invalidAt("constraints", "A constraint stands twice. Keep one.");
+            app.invalidAt("constraints", "A constraint is listed twice. Remove the duplicate.");
         }
         return constraints;
     }
@@ -43,7 +43,7 @@ final class ConstraintReader {
                 return Optional.of(new Constraint(parts.get(0), operator, value));
             }
         }
-        at.invalid("Operator '%s' is unknown; choose one of %s.", Cursor.shorten(parts.get(1)), KNOWN);
+        at.invalid("Unknown operator '%s'. Use one of %s.", Cursor.shorten(parts.get(1)), KNOWN);
         return Optional.empty();
     }
 
@@ -51,7 +51,7 @@ final class ConstraintReader {
         switch (operator) {
             case UNIQUE -> {
                 if (value.isPresent()) {
-                    at.invalid("UNIQUE takes no value. Leave it out.");
+                    at.invalid("UNIQUE takes no value. Remove the value.");
                 }
             }
             case CLUSTER -> {}
@@ -64,7 +64,7 @@ final class ConstraintReader {
             case MAX_PER -> checkNumber(at, operator, value);
             case IS -> {
                 if (!value.map(v -> v.matches("[a-zA-Z0-9_/.-]*")).orElse(false)) {
-                    at.invalid("IS needs a value of letters, digits, '_', '/', '.' and '-'.");
+                    at.invalid("IS needs a value consisting of letters, digits, '_', '/', '.' and '-'.");
                 }
             }
         }
@@ -72,7 +72,7 @@ final class ConstraintReader {
 
     private static void checkNumber(Cursor at, Operator operator, Optional<String> value) {
         if (!value.orElse("").matches("[1-9][0-9]{0,5}")) {
-            at.invalid("%s needs a whole number from 1 to 999999 as text.", operator);
+            at.invalid("%s needs an integer from 1 to 999999, written as a string.", operator);
         }
     }
 
@@ -84,7 +84,7 @@ final class ConstraintReader {
         try {
             Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
-            at.invalid("'%s' is not a regular expression: %s.", regex, e.getDescription());
+            at.invalid("'%s' is not a valid regular expression: %s.", regex, e.getDescription());
         }
     }
 }

@@ -16,16 +16,16 @@ final class ContainerReader {
     private static AppContainer readContainer(Cursor container) {
         var type = container.text("type", AppLimits.NAME_LENGTH_MAX).orElse("MESOS");
         if (!type.equals("MESOS") && !type.equals("DOCKER")) {
-            container.invalidAt("type", "'%s' is unknown; choose DOCKER or MESOS.", Cursor.shorten(type));
+            container.invalidAt("type", "Unknown container type '%s'. Use DOCKER or MESOS.", Cursor.shorten(type));
         }
         if (container.has("linuxInfo")) {
-            container.invalidAt("linuxInfo", "The field is known but not acted on yet. Leave it out.");
+            container.invalidAt("linuxInfo", "This field is not supported yet. Remove it.");
         }
         var docker = container.object("docker");
         var image =
                 docker.flatMap(d -> d.text("image", AppLimits.VALUE_LENGTH_MAX)).orElse("");
         if (image.isBlank() && (docker.isPresent() || type.equals("DOCKER"))) {
-            container.invalidAt("docker/image", "A Docker container needs an image; give its name.");
+            container.invalidAt("docker/image", "A Docker container needs an image. Specify the image name.");
         }
         docker.ifPresent(ContainerReader::checkDocker);
         return new AppContainer(
@@ -40,7 +40,7 @@ final class ContainerReader {
     private static void checkDocker(Cursor docker) {
         for (var name : List.of("pullConfig", "credential")) {
             if (docker.has(name)) {
-                docker.invalidAt(name, "The field is known but not acted on yet. Leave it out.");
+                docker.invalidAt(name, "This field is not supported yet. Remove it.");
             }
         }
     }
@@ -56,7 +56,7 @@ final class ContainerReader {
     private static List<Volume> readVolumes(Cursor container, String image) {
         var volumes = container.objects("volumes", AppLimits.VOLUMES_MAX);
         if (!volumes.isEmpty() && image.isEmpty()) {
-            container.invalidAt("volumes", "A plain process has no volumes; give an image or leave them out.");
+            container.invalidAt("volumes", "Volumes require a container image. Specify an image or remove the volumes.");
         }
         return volumes.stream().map(ContainerReader::readVolume).toList();
     }
@@ -64,12 +64,12 @@ final class ContainerReader {
     private static Volume readVolume(Cursor volume) {
         for (var kind : List.of("persistent", "external", "secret")) {
             if (volume.has(kind)) {
-                volume.invalidAt(kind, "Only volumes of the host are supported; give a hostPath.");
+                volume.invalidAt(kind, "Only host volumes are supported. Specify a hostPath.");
             }
         }
         var mode = volume.text("mode", AppLimits.NAME_LENGTH_MAX).orElse("RW");
         if (!mode.equals("RO") && !mode.equals("RW")) {
-            volume.invalidAt("mode", "'%s' is unknown; choose RO or RW.", Cursor.shorten(mode));
+            volume.invalidAt("mode", "Unknown volume mode '%s'. Use RO or RW.", Cursor.shorten(mode));
         }
         return new Volume(required(volume, "containerPath"), required(volume, "hostPath"), mode.equals("RO"));
     }
@@ -77,7 +77,7 @@ final class ContainerReader {
     private static String required(Cursor at, String name) {
         var text = at.text(name, AppLimits.VALUE_LENGTH_MAX).orElse("");
         if (text.isEmpty()) {
-            at.invalidAt(name, "It must not be empty.");
+            at.invalidAt(name, "Must not be empty.");
         }
         return text;
     }

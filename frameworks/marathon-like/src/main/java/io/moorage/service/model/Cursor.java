@@ -62,11 +62,11 @@ final class Cursor {
         }
         var text = node.textValue();
         if (text.length() > lengthMax) {
-            invalid("It has %d characters, at most %d are allowed. Shorten it.", text.length(), lengthMax);
+            invalid("Too long: %d characters (limit %d).", text.length(), lengthMax);
             return Optional.empty();
         }
         if (text.indexOf('\0') >= 0) {
-            invalid("It has a NUL character, which no process can be given. Remove it.");
+            invalid("Must not contain a NUL character, which cannot be passed to a process.");
             return Optional.empty();
         }
         return Optional.of(text);
@@ -83,7 +83,7 @@ final class Cursor {
         }
         double value = field.get().node.doubleValue();
         if (!(value >= min && value <= max)) {
-            invalidAt(name, "It is %s, but must lie between %s and %s.", plain(value), plain(min), plain(max));
+            invalidAt(name, "Invalid value %s: must be between %s and %s.", plain(value), plain(min), plain(max));
             return absent;
         }
         return value;
@@ -130,7 +130,7 @@ final class Cursor {
         if (found.isEmpty()) {
             invalidAt(
                     name,
-                    "'%s' is unknown; choose one of %s.",
+                    "Unknown value '%s'. Use one of %s.",
                     shorten(text),
                     Arrays.toString(type.getEnumConstants()));
         }
@@ -157,7 +157,7 @@ final class Cursor {
             return List.of();
         }
         if (node.size() > max) {
-            invalid("It has %d entries, at most %d are allowed.", node.size(), max);
+            invalid("Too many entries: %d (limit %d).", node.size(), max);
             return List.of();
         }
         var elements = new ArrayList<Cursor>(node.size());
@@ -195,7 +195,7 @@ final class Cursor {
         if (object.get().node.size() > max) {
             invalidAt(
                     name,
-                    "It has %d entries, at most %d are allowed.",
+                    "Too many entries: %d (limit %d).",
                     object.get().node.size(),
                     max);
             return texts;
@@ -203,7 +203,7 @@ final class Cursor {
         for (var entry : object.get().node.properties()) {
             var at = new Cursor(entry.getValue(), object.get().path + "/" + shorten(entry.getKey()), problems);
             if (entry.getKey().isEmpty() || entry.getKey().length() > AppLimits.NAME_LENGTH_MAX) {
-                at.invalid("Its name must have 1 to %d characters.", AppLimits.NAME_LENGTH_MAX);
+                at.invalid("The name must be 1 to %d characters long.", AppLimits.NAME_LENGTH_MAX);
             } else {
                 at.asText(AppLimits.VALUE_LENGTH_MAX).ifPresent(text -> texts.put(entry.getKey(), text));
             }

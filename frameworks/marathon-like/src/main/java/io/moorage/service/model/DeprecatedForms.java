@@ -68,7 +68,7 @@ final class DeprecatedForms {
                     && !container.get("portMappings").equals(mappings)) {
                 problems.value(
                         "/container/docker/portMappings",
-                        "It differs from container.portMappings. Give the port mappings once, as container.portMappings.");
+                        "Conflicts with container.portMappings. Specify port mappings only in container.portMappings.");
             }
             container.set("portMappings", mappings);
         }
@@ -93,7 +93,7 @@ final class DeprecatedForms {
             if (!networks.path(0).path("mode").asText("container").equals(mode)) {
                 problems.value(
                         "/networks",
-                        "It contradicts container.docker.network, which is %s. Give one of them.",
+                        "Conflicts with container.docker.network (%s). Specify only one of them.",
                         network);
             }
         } else {
@@ -114,7 +114,7 @@ final class DeprecatedForms {
         var definitions = app.path("portDefinitions");
         if (definitions.isArray()) {
             if (!sameNumbers(ports, definitions)) {
-                problems.value("/ports", "It must name the same ports as portDefinitions. Give portDefinitions alone.");
+                problems.value("/ports", "Must list the same ports as portDefinitions. Specify only portDefinitions.");
             }
             return;
         }

@@ -17,7 +17,7 @@ final class FetchReader {
     private static FetchUri readOne(Cursor entry) {
         var uri = entry.text("uri", AppLimits.VALUE_LENGTH_MAX).orElse("");
         if (uri.isBlank()) {
-            entry.invalidAt("uri", "It must not be empty.");
+            entry.invalidAt("uri", "Must not be empty.");
             return FetchUri.of("none");
         }
         return new FetchUri(

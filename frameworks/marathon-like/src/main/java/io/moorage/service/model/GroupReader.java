@@ -28,10 +28,10 @@ public final class GroupReader {
 
     private GroupUpdate readGroup(Cursor group, GroupPath path) {
         if (group.has("version")) {
-            group.invalidAt("version", "A group has no versions here. Put back the version of each of its apps.");
+            group.invalidAt("version", "Group versions are not supported. Roll back each app individually.");
         }
         if (group.bool("enforceRole", false)) {
-            group.invalidAt("enforceRole", "A group enforces no role here. Name the 'role' of each of its apps.");
+            group.invalidAt("enforceRole", "Enforcing a role on a group is not supported. Set 'role' on each app.");
         }
         return new GroupUpdate(
                 path,
@@ -57,11 +57,11 @@ public final class GroupReader {
             group.wrongTypeAt("id", "error.path.missing");
         }
         if (group.has("scaleBy")) {
-            group.invalidAt("scaleBy", "A group is scaled by a request of its own.");
+            group.invalidAt("scaleBy", "Scaling a group requires a separate request.");
         }
         var path = readPath(group, parent);
         if (path.isPresent() && !parent.isParentOf(path.get())) {
-            group.invalidAt("id", "Group '%s' is not right below '%s'. Give its last part alone.", path.get(), parent);
+            group.invalidAt("id", "Group '%s' is not a direct child of '%s'. Use only the last segment of its ID.", path.get(), parent);
             return Optional.empty();
         }
         return path.map(found -> readGroup(group, found));
@@ -73,7 +73,7 @@ public final class GroupReader {
         if (text.isPresent() && path.isEmpty()) {
             group.invalidAt(
                     "id",
-                    "Group id '%s' is not legal: %s.",
+                    "Invalid group ID '%s': %s.",
                     Cursor.shorten(text.get()),
                     AppId.problem(parent.absolute(text.get())));
         }
@@ -94,7 +94,7 @@ public final class GroupReader {
             when !group.holds(ok.value().id()) -> {
                 app.invalidAt(
                         "id",
-                        "App '%s' is not in group '%s'. Give its last part alone.",
+                        "App '%s' is not in group '%s'. Use only the last segment of its ID.",
                         ok.value().id(),
                         group);
                 yield Optional.empty();

@@ -16,16 +16,16 @@ final class HealthCheckReader {
                 .orElse("");
         if (protocol == Protocol.COMMAND) {
             if (command.isBlank()) {
-                check.invalidAt("command", "A COMMAND check needs a command; give {\"value\": \"...\"}.");
+                check.invalidAt("command", "A COMMAND check needs a command. Specify {\"value\": \"...\"}.");
             }
         } else {
             portIndex = checkPort(check, port, portIndex, portCount);
             if (!command.isEmpty()) {
-                check.invalidAt("command", "It goes with protocol COMMAND only. Leave it out.");
+                check.invalidAt("command", "Only valid with protocol COMMAND. Remove the field.");
             }
         }
         if (check.has("path") && !protocol.http()) {
-            check.invalidAt("path", "It goes with HTTP checks only. Leave it out.");
+            check.invalidAt("path", "Only valid for HTTP checks. Remove the field.");
         }
         var path = check.text("path", AppLimits.NAME_LENGTH_MAX * 8).orElse("/");
         return new HealthCheckDefinition(
@@ -51,13 +51,13 @@ final class HealthCheckReader {
             Cursor check, Optional<Integer> port, Optional<Integer> portIndex, int portCount) {
         if (port.isPresent()) {
             if (portIndex.isPresent()) {
-                check.invalidAt("portIndex", "Give a port or a portIndex, not both.");
+                check.invalidAt("portIndex", "Specify either port or portIndex, not both.");
             }
             return Optional.empty();
         }
         int index = portIndex.orElse(0);
         if (index >= portCount) {
-            check.invalidAt("portIndex", "It is %d, but the app has %d ports. Count from 0.", index, portCount);
+            check.invalidAt("portIndex", "Port index %d is out of range (ports defined: %d). Indices start at 0.", index, portCount);
         }
         return Optional.of(index);
     }

@@ -32,7 +32,7 @@ final class NetworkReader {
             return Mode.HOST;
         }
         if (networks.size() > 1) {
-            app.invalidAt("networks", "It has %d networks, one is supported. Keep one.", networks.size());
+            app.invalidAt("networks", "Only one network is supported; got %d.", networks.size());
         }
         var network = networks.get(0);
         if (network.has("name")) {
@@ -69,10 +69,10 @@ final class NetworkReader {
 
     private static List<Port> readMappings(Cursor app, boolean require) {
         if (require) {
-            app.invalidAt("requirePorts", "It goes with host mode only; name a hostPort in the mapping instead.");
+            app.invalidAt("requirePorts", "Only valid in host mode. Set hostPort in the port mapping instead.");
         }
         if (app.has("portDefinitions") && !app.node().get("portDefinitions").isEmpty()) {
-            app.invalidAt("portDefinitions", "They go with host mode only; use container.portMappings.");
+            app.invalidAt("portDefinitions", "Only valid in host mode. Use container.portMappings instead.");
         }
         var container = app.object("container");
         if (container.isEmpty() || !container.get().has("portMappings")) {
@@ -92,7 +92,7 @@ final class NetworkReader {
     private static String protocol(Cursor entry) {
         var protocol = entry.text("protocol", AppLimits.NAME_LENGTH_MAX).orElse("tcp");
         if (!PROTOCOLS.contains(protocol)) {
-            entry.invalidAt("protocol", "'%s' is unknown; choose tcp, udp or 'udp,tcp'.", Cursor.shorten(protocol));
+            entry.invalidAt("protocol", "Unknown protocol '%s'. Use tcp, udp or 'udp,tcp'.", Cursor.shorten(protocol));
         }
         return protocol;
     }
@@ -109,12 +109,12 @@ final class NetworkReader {
             if (port.name().isPresent() && !names.add(port.name().get())) {
                 app.invalidAt(
                         field,
-                        "The name '%s' stands twice. Give each port its own.",
+                        "Duplicate port name '%s'. Port names must be unique.",
                         port.name().get());
             }
             int number = mode == Mode.HOST ? port.servicePort() : port.hostPort();
             if (number != 0 && !numbers.add(number)) {
-                app.invalidAt(field, "Port %d stands twice. Give each its own, or 0 for any.", number);
+                app.invalidAt(field, "Duplicate port %d. Use unique ports, or 0 to assign one automatically.", number);
             }
         }
     }

@@ -31,14 +31,14 @@ final class UnsupportedFields {
         HARMLESS.forEach((name, harmless) -> {
             if (app.has(name) && !harmless.test(app.node().get(name))) {
                 app.invalidAt(
-                        name, "The field is known but not acted on yet. Leave it out, or keep this app elsewhere.");
+                        name, "This field is not supported yet. Remove it, or run this app on another scheduler.");
             }
         });
         app.object("env")
                 .ifPresent(env -> env.node().properties().forEach(entry -> {
                     if (entry.getValue().isObject()) {
                         env.invalidAt(
-                                Cursor.shorten(entry.getKey()), "Secrets are not acted on yet. Give a plain text.");
+                                Cursor.shorten(entry.getKey()), "Secrets are not supported yet. Use a plain string.");
                     }
                 }));
     }

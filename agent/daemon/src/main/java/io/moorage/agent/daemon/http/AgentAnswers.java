@@ -55,7 +55,7 @@ final class AgentAnswers {
             case "GET_AGENT" -> agent();
             case "GET_RESOURCE_PROVIDERS" ->
                 builder("agent.Response.GetResourceProviders").build();
-            default -> throw new IllegalArgumentException("'%s' is no call that only reads.".formatted(call));
+            default -> throw new IllegalArgumentException("'%s' is not a read-only call.".formatted(call));
         };
         return builder("agent.Response")
                 .set("type", call)

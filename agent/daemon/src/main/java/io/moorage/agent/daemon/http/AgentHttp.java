@@ -69,7 +69,7 @@ public final class AgentHttp implements AutoCloseable {
             http.server.listen().toCompletionStage().toCompletableFuture().get(BIND_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
-                    "The agent cannot listen on %s:%d: %s. Give another --http."
+                    "The agent cannot listen on %s:%d: %s. Choose another address with --http."
                             .formatted(place.host(), place.port(), e.getMessage()),
                     e);
         }
@@ -95,7 +95,7 @@ public final class AgentHttp implements AutoCloseable {
         if (!names.allows(host)) {
             new Refused(
                             MISDIRECTED,
-                            "'%s' is not what this agent is called. Ask by its address."
+                            "'%s' is not a known hostname for this agent. Use its IP address."
                                     .formatted(HostNames.bare(host)))
                     .answer(request.response());
         } else if (router.isEmpty()) {

@@ -119,7 +119,7 @@ public final class CallerGate implements Handler<RoutingContext> {
             case 403 -> throw new RefusedException(403, "403 Forbidden.");
             default ->
                 throw new RefusedException(
-                        503, "A master cannot say yet who you are; it answered %d. Try again.".formatted(said.status));
+                        503, "Cannot authenticate the request yet: the master returned status %d. Try again.".formatted(said.status));
         };
     }
 
@@ -135,7 +135,7 @@ public final class CallerGate implements Handler<RoutingContext> {
         }
         var sentence = error instanceof RefusedException
                 ? String.valueOf(error.getMessage())
-                : "This agent asks its master who you are, and reaches none.";
+                : "Cannot authenticate the request: the agent cannot reach a master.";
         new Refused(status, sentence).answer(response);
     }
 }

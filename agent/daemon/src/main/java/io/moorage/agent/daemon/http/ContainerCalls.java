@@ -30,7 +30,7 @@ final class ContainerCalls {
                 new Refused(404, "Container '%s' cannot be found (or is already killed)".formatted(id));
             // Whoever removes what is gone has what he wants.
             case "REMOVE_NESTED_CONTAINER", "REMOVE_CONTAINER" -> new Refused(200, "");
-            default -> new Refused(501, "Moorage's agents do not answer '%s'".formatted(call.type()));
+            default -> new Refused(501, "Moorage agents do not support '%s'".formatted(call.type()));
         };
     }
 

@@ -77,7 +77,7 @@ final class Sandboxes implements FilePlaces {
         try {
             return FileSteps.of(root + "/slaves/" + id.value());
         } catch (NoSuchFileException e) {
-            throw new IllegalStateException("An agent's folder has a path, but this one has not: " + root, e);
+            throw new IllegalStateException("Cannot resolve the path of the agent directory: " + root, e);
         }
     }
 

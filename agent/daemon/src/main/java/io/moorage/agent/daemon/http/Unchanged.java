@@ -39,7 +39,7 @@ final class Unchanged {
             var digest = MessageDigest.getInstance("SHA-256").digest(body.getBytes());
             return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256.", e);
+            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
         }
     }
 }

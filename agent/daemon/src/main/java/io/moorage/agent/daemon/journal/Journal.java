@@ -196,8 +196,7 @@ public final class Journal implements AutoCloseable {
 
     private static JournalException failed(Path directory, String what, IOException e) {
         return new JournalException(
-                ("The journal in '%s' cannot be %s: %s. The agent ends now, its tasks go on; see to the disk and start it"
-                                + " again.")
+                ("The journal in '%s' cannot be %s: %s. The agent is exiting; tasks keep running. Check the disk and restart the agent.")
                         .formatted(directory, what, e),
                 e);
     }

@@ -53,7 +53,7 @@ public record Recovery(AgentImage image, long lastNumber, List<String> reports) 
             boolean complete =
                     scan.records().stream().anyMatch(record -> record.type() == RecordFormat.TYPE_SNAPSHOT_END);
             if (!complete) {
-                reports.add("Snapshot '%s' has no end: the tasks in its lost part are forgotten.".formatted(file));
+                reports.add("Snapshot '%s' is truncated; tasks in the missing part cannot be recovered.".formatted(file));
             }
             for (var record : scan.records()) {
                 if (record.type() == RecordFormat.TYPE_RECORD) {
@@ -83,11 +83,11 @@ public record Recovery(AgentImage image, long lastNumber, List<String> reports) 
         private FileScan scan(Path file) throws IOException {
             var scan = FileScan.read(file);
             for (var damage : scan.damages()) {
-                reports.add("Bytes %d to %d of '%s' are no record: %s."
+                reports.add("Bytes %d to %d of '%s' are corrupt: %s."
                         .formatted(damage.from(), damage.to() - 1, file, quarantine(file, damage)));
             }
             if (scan.tornBytes() > 0) {
-                reports.add("The last %d bytes of '%s' are no whole record; after a crash they are its last write."
+                reports.add("Found an incomplete %d-byte record at the end of '%s'; this is expected if a crash interrupted the last write."
                         .formatted(scan.tornBytes(), file));
             }
             return scan;
@@ -99,7 +99,7 @@ public record Recovery(AgentImage image, long lastNumber, List<String> reports) 
             try {
                 image = image.apply(codec.decode(bytes));
             } catch (CodecException e) {
-                reports.add("Record %d of '%s' is whole but cannot be understood, so it is left out: %s"
+                reports.add("Skipping record %d of '%s', which is intact but cannot be decoded: %s"
                         .formatted(record.number(), file, e.getMessage()));
             }
         }
@@ -108,14 +108,14 @@ public record Recovery(AgentImage image, long lastNumber, List<String> reports) 
             var folder = Files.createDirectories(directory.resolve("quarantine"));
             try (var known = Files.list(folder)) {
                 if (known.count() >= QUARANTINED_MAX) {
-                    return "not kept, for '%s' is full".formatted(folder);
+                    return "no copy was saved because '%s' is full".formatted(folder);
                 }
             }
             var copy = folder.resolve("%s-%d".formatted(file.getFileName(), damage.from()));
             var bytes = new byte[damage.bytes().remaining()];
             damage.bytes().duplicate().get(bytes);
             Files.write(copy, bytes);
-            return "they are kept in '%s'".formatted(copy);
+            return "a copy was saved to '%s'".formatted(copy);
         }
     }
 }

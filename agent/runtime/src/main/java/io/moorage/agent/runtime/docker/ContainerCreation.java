@@ -45,7 +45,7 @@ final class ContainerCreation {
     void describe(ContainerConfig container, Isolation isolation, CreateContainerCmd create) throws IOException {
         if (!isolation.execPrefix().isEmpty()) {
             throw new IllegalArgumentException(
-                    "an isolator wants to run %s before it, which an image cannot be expected to have"
+                    "an isolator requires the wrapper command %s, which may not exist in the image"
                             .formatted(isolation.execPrefix()));
         }
         var info = container.task().container().orElseThrow();
@@ -107,7 +107,7 @@ final class ContainerCreation {
         }
         if (info.network() != ContainerInfo.Network.BRIDGE) {
             throw new IllegalArgumentException(
-                    "it maps ports, which only the network BRIDGE does, not " + info.network());
+                    "port mappings require network BRIDGE, not " + info.network());
         }
         var ports = new Ports();
         var exposed = new ArrayList<ExposedPort>();
@@ -126,7 +126,7 @@ final class ContainerCreation {
             case "udp" -> InternetProtocol.UDP;
             default ->
                 throw new IllegalArgumentException(
-                        "there is no protocol '%s'; name tcp or udp".formatted(mapping.protocol()));
+                        "unknown protocol '%s'; use tcp or udp".formatted(mapping.protocol()));
         };
     }
 
@@ -135,7 +135,7 @@ final class ContainerCreation {
         int port = mapping.hostPort();
         var offered = container.task().resources().flattened().ports().ranges();
         if (offered.stream().noneMatch(range -> range.begin() <= port && port <= range.end())) {
-            throw new IllegalArgumentException("its host port %d is not among its resources, whose ports are %s"
+            throw new IllegalArgumentException("host port %d is not among the ports allocated to the task (%s)"
                     .formatted(port, container.task().resources().flattened().ports()));
         }
         return port;

@@ -46,13 +46,13 @@ final class ContainerMounts {
     private static Path source(Path sandbox, Volume volume) throws IOException {
         if (volume.hostPath().isEmpty()) {
             throw new IllegalArgumentException(
-                    "its volume at '%s' names no folder of the host".formatted(volume.containerPath()));
+                    "the volume at '%s' has no host path".formatted(volume.containerPath()));
         }
         var source = sandbox.resolve(volume.hostPath()).normalize();
         if (!Path.of(volume.hostPath()).isAbsolute()) {
             if (!source.startsWith(sandbox)) {
                 throw new IllegalArgumentException(
-                        "its volume '%s' leads out of its sandbox".formatted(volume.hostPath()));
+                        "volume '%s' points outside the sandbox".formatted(volume.hostPath()));
             }
             Files.createDirectories(source);
             return source;
@@ -63,7 +63,7 @@ final class ContainerMounts {
     private static Path existing(Path source) {
         if (!Files.exists(source)) {
             throw new IllegalArgumentException(
-                    "its volume '%s' is not on this host; make that folder first".formatted(source));
+                    "volume '%s' does not exist on this host; create the directory first".formatted(source));
         }
         return source;
     }

@@ -40,15 +40,15 @@ public record DockerConfig(
     public DockerConfig {
         hostVariables = Set.copyOf(hostVariables);
         if (owner.isEmpty()) {
-            throw new IllegalArgumentException("The label of an agent's containers must not be empty.");
+            throw new IllegalArgumentException("The container label for the agent must not be empty.");
         }
         if (EVERY_ADDRESS.contains(ip)) {
             throw new IllegalArgumentException(
-                    "Ports of containers are bound to one address, but the agent's is '%s'. Give it one with --ip."
+                    "Container ports must bind to a specific address, but the agent address is '%s'. Set one with --ip."
                             .formatted(ip));
         }
         if (startsMax < 1) {
-            throw new IllegalArgumentException("At least 1 container starts at once, not %d.".formatted(startsMax));
+            throw new IllegalArgumentException("The limit on concurrent container starts must be at least 1; got %d.".formatted(startsMax));
         }
     }
 

@@ -102,7 +102,7 @@ public final class DockerContainerizer implements Containerizer {
             found.forEach((id, name) -> {
                 var container = containers.get(id);
                 if (container == null || container.stage() == Stage.FAILED) {
-                    LOG.info("Container '{}' is not known to the agent; it is destroyed.", id.value());
+                    LOG.info("Destroying orphaned container '{}'.", id.value());
                     work.destroy(name);
                 }
             });
@@ -154,7 +154,7 @@ public final class DockerContainerizer implements Containerizer {
     private void neverStarted(DockerContainer container) {
         failed(
                 container,
-                "Container '%s' was not started before the agent ended. Launch the task again."
+                "Container '%s' was not started before the agent stopped. Launch the task again."
                         .formatted(container.id().value()));
     }
 
@@ -163,7 +163,7 @@ public final class DockerContainerizer implements Containerizer {
         exited(
                 container,
                 new ExitStatus.Unknown(),
-                "Somebody removed the container from the Docker engine, and with it how it ended.");
+                "The container was removed from the Docker engine externally, so its exit status is unknown.");
     }
 
     @Override
@@ -177,7 +177,7 @@ public final class DockerContainerizer implements Containerizer {
             if (containers.size() >= CONTAINERS_MAX) {
                 failed(
                         container,
-                        "Cannot start container '%s': %d containers are here, the most. Wait until some have ended."
+                        "Cannot start container '%s': the agent has reached its container limit (%d). Wait for other containers to exit."
                                 .formatted(id.value(), CONTAINERS_MAX));
                 return;
             }
@@ -203,7 +203,7 @@ public final class DockerContainerizer implements Containerizer {
             case DockerStart.Outcome.ImageMissing missing ->
                 failed(
                         container,
-                        "Cannot start container '%s': somebody removed its image right after it was pulled. Launch the task again."
+                        "Cannot start container '%s': the image was removed right after it was pulled. Launch the task again."
                                 .formatted(container.id().value()));
         }
     }
@@ -223,7 +223,7 @@ public final class DockerContainerizer implements Containerizer {
     private void neverRan(DockerContainer container) {
         failed(
                 container,
-                "Container '%s' was removed from the Docker engine while it started. Launch the task again."
+                "Container '%s' was removed from the Docker engine during startup. Launch the task again."
                         .formatted(container.id().value()));
     }
 
@@ -260,7 +260,7 @@ public final class DockerContainerizer implements Containerizer {
             }
             default ->
                 LOG.debug(
-                        "Event {} of container '{}'.",
+                        "Received event {} for container '{}'.",
                         event.getAction(),
                         container.id().value());
         }
@@ -338,7 +338,7 @@ public final class DockerContainerizer implements Containerizer {
                 return;
             }
             if (!container.ended()) {
-                LOG.warn("Container '{}' has not ended, so it is not removed.", containerId.value());
+                LOG.warn("Cannot remove container '{}': it has not terminated.", containerId.value());
                 return;
             }
             containers.remove(containerId);
@@ -350,7 +350,7 @@ public final class DockerContainerizer implements Containerizer {
         try {
             listener.on(event);
         } catch (RuntimeException e) {
-            LOG.error("The listener failed at {}.", event, e);
+            LOG.error("The listener failed to handle {}.", event, e);
         }
     }
 

@@ -68,7 +68,7 @@ public final class DockerEngine implements AutoCloseable {
     /** Whether the engine at an address answers in time. Blocks for no longer. */
     public static Probe probe(Optional<String> host, Duration deadline) {
         var found = new AtomicReference<Probe>(
-                new Probe.Absent(absent("it did not answer within %d ms".formatted(deadline.toMillis()))));
+                new Probe.Absent(absent("no response within %d ms".formatted(deadline.toMillis()))));
         var thread = Thread.ofPlatform().daemon().name("docker-probe").start(() -> {
             try (var engine = new DockerEngine(host, deadline)) {
                 found.set(new Probe.Present(
@@ -86,7 +86,7 @@ public final class DockerEngine implements AutoCloseable {
     }
 
     private static String absent(String why) {
-        return "No Docker engine answers (%s). Start one, or set DOCKER_HOST to its address, to run tasks with an image."
+        return "Cannot reach a Docker engine (%s). To run tasks with an image, start Docker or set DOCKER_HOST to its address."
                 .formatted(why);
     }
 
@@ -117,7 +117,7 @@ public final class DockerEngine implements AutoCloseable {
             throw e;
         } catch (RuntimeException e) {
             throw new EngineUnavailableException(
-                    call.isLate() ? "no answer within " + deadline.toSeconds() + " s" : reason(e), e);
+                    call.isLate() ? "no response within " + deadline.toSeconds() + " s" : reason(e), e);
         } finally {
             alarm.cancel(false);
             call.end();
@@ -138,7 +138,7 @@ public final class DockerEngine implements AutoCloseable {
         try {
             client.close();
         } catch (IOException e) {
-            LOG.debug("The engine's client did not close.", e);
+            LOG.debug("Failed to close the Docker client.", e);
         }
     }
 

@@ -94,14 +94,14 @@ final class DockerParameters {
             case "workdir" -> create.withWorkingDir(value);
             default ->
                 throw new IllegalArgumentException(
-                        "its parameter '%s' is not one that an agent passes on to Docker; those are %s"
+                        "Docker parameter '%s' is not allowed; allowed parameters: %s"
                                 .formatted(parameter.key(), String.join(", ", ALLOWED)));
         }
     }
 
     private void label(Parameter parameter) {
         if (parameter.value().startsWith(ContainerLabels.PREFIX)) {
-            throw new IllegalArgumentException("its label '%s' begins with '%s', which the agent keeps for itself"
+            throw new IllegalArgumentException("label '%s' uses the prefix '%s', which is reserved for the agent"
                     .formatted(parameter.value(), ContainerLabels.PREFIX));
         }
         put(labels, parameter);
@@ -124,7 +124,7 @@ final class DockerParameters {
         try {
             return Capability.valueOf(name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("there is no capability '%s' to drop".formatted(name), e);
+            throw new IllegalArgumentException("cannot drop unknown capability '%s'".formatted(name), e);
         }
     }
 
@@ -160,6 +160,6 @@ final class DockerParameters {
 
     private static IllegalArgumentException nonsense(Parameter parameter, String expected) {
         return new IllegalArgumentException(
-                "its parameter '%s' is '%s', which is not %s".formatted(parameter.key(), parameter.value(), expected));
+                "Docker parameter '%s' has invalid value '%s'; expected %s".formatted(parameter.key(), parameter.value(), expected));
     }
 }

@@ -44,7 +44,7 @@ final class DockerStart {
         try {
             Sandbox.create(Path.of(container.sandbox()));
         } catch (IOException e) {
-            return failed(container, "its sandbox '%s' cannot be made (%s)".formatted(container.sandbox(), e));
+            return failed(container, "failed to create sandbox '%s' (%s)".formatted(container.sandbox(), e));
         }
         var limits = Limits.of(container.task())
                 .tightened(new Limits(Limits.NONE.cpuShares(), Limits.NONE.memBytes(), config.pidsMax()));
@@ -67,11 +67,11 @@ final class DockerStart {
         } catch (IllegalArgumentException e) {
             return failed(container, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return failed(container, "a folder for it cannot be made (%s)".formatted(e));
+            return failed(container, "failed to create a directory for the container (%s)".formatted(e));
         } catch (DockerException e) {
             return failed(
                     container,
-                    "the Docker engine says: " + String.valueOf(e.getMessage()).strip());
+                    "Docker engine error: " + String.valueOf(e.getMessage()).strip());
         }
     }
 
@@ -93,7 +93,7 @@ final class DockerStart {
     private Outcome runUnlessItRan(String name) throws EngineUnavailableException {
         var before = EngineState.ask(engine, name);
         if (before instanceof EngineState.Absent) {
-            throw new EngineUnavailableException("it is still creating the container");
+            throw new EngineUnavailableException("container creation is still in progress");
         }
         return before instanceof EngineState.Created ? run(name) : new Outcome.Started(before);
     }

@@ -43,14 +43,14 @@ sealed interface EngineState {
         String sentence(ExitStatus exit) {
             return switch (exit) {
                 case ExitStatus.OutOfMemory oom ->
-                    "The kernel ended it for using more memory than its limit. Give it more 'mem', or have it use less.";
+                    "Killed by the kernel for exceeding the memory limit. Increase 'mem' or reduce memory usage.";
                 case ExitStatus.Signalled signalled -> "Container terminated with signal " + signalled.signal();
                 case ExitStatus.Exited exited ->
                     exited.code() > SIGNAL_BASE && exited.code() <= SIGNAL_BASE + 64
-                            ? "Container exited with status %d, which a process ended by signal %d past the Docker engine has too"
+                            ? "Container exited with status %d, which can also mean that it was killed by signal %d from outside Docker"
                                     .formatted(exited.code(), exited.code() - SIGNAL_BASE)
                             : "Container exited with status " + exited.code();
-                case ExitStatus.Unknown unknown -> "Nobody saw how the container ended.";
+                case ExitStatus.Unknown unknown -> "The container terminated, but its exit status is unknown.";
             };
         }
     }

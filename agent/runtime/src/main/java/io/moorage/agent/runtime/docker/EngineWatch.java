@@ -66,14 +66,14 @@ final class EngineWatch implements AutoCloseable {
     private void lost(String why) {
         if (closed.getCount() > 0 && !outOfSight) {
             outOfSight = true;
-            LOG.warn("The Docker engine is out of sight ({}). Containers are told of again when it answers.", why);
+            LOG.warn("Lost the connection to the Docker engine ({}). Container status updates will resume after reconnecting.", why);
         }
     }
 
     private void found() {
         if (outOfSight) {
             outOfSight = false;
-            LOG.info("The Docker engine answers again.");
+            LOG.info("Reconnected to the Docker engine.");
         }
         connected.run();
     }
@@ -116,13 +116,13 @@ final class EngineWatch implements AutoCloseable {
             try {
                 close();
             } catch (IOException e) {
-                LOG.debug("The events' stream did not close.", e);
+                LOG.debug("Failed to close the Docker event stream.", e);
             }
         }
 
         @Override
         public void onComplete() {
-            lost("its events ended");
+            lost("the event stream closed");
             super.onComplete();
             ended.countDown();
         }

@@ -124,18 +124,18 @@ final class EngineWork implements AutoCloseable {
                 } catch (EngineUnavailableException e) {
                     if (System.nanoTime() - until > 0) {
                         outcome.accept(
-                                failed("the Docker engine does not answer (%s). Start it".formatted(e.getMessage())));
+                                failed("the Docker engine is not responding (%s). Start Docker".formatted(e.getMessage())));
                         return;
                     }
                     if (!told) {
                         told = true;
-                        progress.accept("Waiting for the Docker engine, which does not answer.");
+                        progress.accept("Waiting for the Docker engine to respond.");
                     }
                 } catch (DockerException e) {
-                    outcome.accept(failed("the Docker engine says: " + e.getMessage()));
+                    outcome.accept(failed("Docker engine error: " + e.getMessage()));
                     return;
                 } catch (RuntimeException e) {
-                    LOG.error("Start of container '{}' failed.", name, e);
+                    LOG.error("Failed to start container '{}'.", name, e);
                     outcome.accept(failed(e + ". This is a bug"));
                     return;
                 }
@@ -181,7 +181,7 @@ final class EngineWork implements AutoCloseable {
             try {
                 seen.accept(EngineState.ask(engine, name));
             } catch (EngineUnavailableException | DockerException e) {
-                LOG.debug("Container '{}' cannot be looked at: {}", name, e.getMessage());
+                LOG.debug("Cannot inspect container '{}': {}", name, e.getMessage());
                 unanswered.run();
             }
         });
@@ -195,10 +195,10 @@ final class EngineWork implements AutoCloseable {
                         .withSignal(Integer.toString(signal))
                         .exec());
             } catch (EngineUnavailableException e) {
-                LOG.warn("Signal {} to container '{}' waits: {}.", signal, name, e.getMessage());
+                LOG.warn("Delivery of signal {} to container '{}' is delayed: {}.", signal, name, e.getMessage());
                 unanswered.run();
             } catch (DockerException e) {
-                LOG.debug("Container '{}' takes no signal: {}", name, e.getMessage());
+                LOG.debug("Cannot signal container '{}': {}", name, e.getMessage());
                 notRunning.run();
             }
         });
@@ -234,15 +234,15 @@ final class EngineWork implements AutoCloseable {
                 try {
                     order.run();
                 } catch (EngineUnavailableException | DockerException e) {
-                    LOG.info("The Docker engine did not do as told: {}", e.getMessage());
+                    LOG.info("Docker request failed: {}", e.getMessage());
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 } catch (RuntimeException e) {
-                    LOG.error("Work for the Docker engine failed, which is a bug.", e);
+                    LOG.error("Internal error in a Docker operation. This is a bug.", e);
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("The agent stops; its next life asks what happened.");
+            LOG.debug("The agent is stopping; container state will be recovered when it restarts.");
         }
     }
 
@@ -253,7 +253,7 @@ final class EngineWork implements AutoCloseable {
         try {
             for (var threads : all) {
                 if (!threads.awaitTermination(CLOSING_MAX.toNanos(), TimeUnit.NANOSECONDS)) {
-                    LOG.warn("Work for the Docker engine does not end.");
+                    LOG.warn("Timed out waiting for Docker operations to finish.");
                 }
             }
         } catch (InterruptedException e) {

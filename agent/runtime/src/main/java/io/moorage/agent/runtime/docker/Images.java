@@ -48,11 +48,11 @@ final class Images {
             try {
                 engine.streams().pullImageCmd(withTag(image)).exec(pulling);
                 if (!pulling.awaitCompletion(pullDeadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return missing(image, "it took longer than " + pullDeadline);
+                    return missing(image, "timed out after " + pullDeadline);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new EngineUnavailableException("the agent stops", e);
+                throw new EngineUnavailableException("the agent is stopping", e);
             } catch (RuntimeException e) {
                 return missing(image, String.valueOf(e.getMessage()).strip());
             } finally {
@@ -64,8 +64,8 @@ final class Images {
 
     private static Optional<String> missing(String image, String why) {
         return Optional.of(
-                "its image '%s' cannot be pulled (%s). Check its name and the way to its registry, or bring it to this host with 'docker load'"
-                        .formatted(image, why.isEmpty() ? "it is still not there" : why));
+                "image '%s' cannot be pulled (%s). Check the image name and the connection to the registry, or import the image on this host with 'docker load'"
+                        .formatted(image, why.isEmpty() ? "the image is still missing after the pull" : why));
     }
 
     /** Without a tag an engine would pull all there are. */
@@ -97,7 +97,7 @@ final class Images {
             }
             if (System.nanoTime() - next > 0) {
                 next = System.nanoTime() + PROGRESS_EVERY.toNanos();
-                progress.accept("Pulling image '%s': %d of %d MB in %d layers (%s)."
+                progress.accept("Pulling image '%s': %d of %d MB, layers: %d (%s)."
                         .formatted(image, megabytes(0), megabytes(1), layers.size(), item.getStatus()));
             }
         }

@@ -54,7 +54,7 @@ final class LogFiles implements AutoCloseable {
             int version = buffer.flip().getInt();
             if (version > VERSION) {
                 throw new IOException(
-                        "position of version %d, which a newer agent wrote; run that one".formatted(version));
+                        "the log position file has version %d and was written by a newer agent; run the newer agent".formatted(version));
             }
             stdout.resume(buffer);
             stderr.resume(buffer);
@@ -112,7 +112,7 @@ final class LogFiles implements AutoCloseable {
         Output(Path path) throws IOException {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                     && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("'%s' is no file".formatted(path));
+                throw new IOException("'%s' is not a regular file".formatted(path));
             }
             file = FileChannel.open(
                     path,
@@ -151,7 +151,7 @@ final class LogFiles implements AutoCloseable {
             try {
                 time = Instant.parse(new String(entry, 0, blank, StandardCharsets.US_ASCII));
             } catch (DateTimeException e) {
-                throw new IOException("an entry of the engine's log without a time", e);
+                throw new IOException("Docker log entry has no timestamp", e);
             }
             int order = Instant.ofEpochSecond(seconds, nanos).compareTo(time);
             if (again && (order > 0 || (order == 0 && skipped++ < entries))) {

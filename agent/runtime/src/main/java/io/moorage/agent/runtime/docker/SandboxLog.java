@@ -52,7 +52,7 @@ final class SandboxLog implements AutoCloseable {
             try {
                 follower = new Follower(rewound());
             } catch (IOException e) {
-                LOG.warn("The output of container '{}' cannot be written to '{}': {}.", name, sandbox, e.toString());
+                LOG.warn("Cannot write the output of container '{}' to '{}': {}.", name, sandbox, e.toString());
             }
         }
     }
@@ -89,7 +89,7 @@ final class SandboxLog implements AutoCloseable {
             });
             return reader.whole;
         } catch (IOException | EngineUnavailableException e) {
-            LOG.warn("The rest of the output of container '{}' is not to be had: {}.", name, e.toString());
+            LOG.warn("Cannot retrieve the remaining output of container '{}': {}.", name, e.toString());
             return false;
         } finally {
             close();
@@ -107,7 +107,7 @@ final class SandboxLog implements AutoCloseable {
             try {
                 files.close();
             } catch (IOException e) {
-                LOG.warn("The output of container '{}' is not closed: {}.", name, e.toString());
+                LOG.warn("Cannot close the output files of container '{}': {}.", name, e.toString());
             }
             files = null;
         }
@@ -119,7 +119,7 @@ final class SandboxLog implements AutoCloseable {
         try {
             Files.deleteIfExists(positionFile);
         } catch (IOException e) {
-            LOG.warn("'{}' cannot be removed: {}.", positionFile, e.toString());
+            LOG.warn("Cannot remove '{}': {}.", positionFile, e.toString());
         }
     }
 
@@ -141,7 +141,7 @@ final class SandboxLog implements AutoCloseable {
                     entries(response);
                 }
             } catch (IOException e) {
-                LOG.debug("The log of container '{}' broke off: {}", name, e.toString());
+                LOG.debug("The log stream of container '{}' was interrupted: {}", name, e.toString());
             }
         }
 
@@ -156,11 +156,11 @@ final class SandboxLog implements AutoCloseable {
                 in.skipNBytes(FRAME_PADDING);
                 int length = in.readInt();
                 if (length < 0 || length > ENTRY_MAX) {
-                    throw new IOException("an entry of %d bytes".formatted(length));
+                    throw new IOException("invalid log entry size: %d bytes".formatted(length));
                 }
                 var entry = in.readNBytes(length);
                 if (entry.length < length) {
-                    throw new EOFException("an entry was cut off");
+                    throw new EOFException("truncated log entry");
                 }
                 synchronized (SandboxLog.this) {
                     if (stopped) {
@@ -191,7 +191,7 @@ final class SandboxLog implements AutoCloseable {
             try {
                 read(true);
             } catch (RuntimeException e) {
-                LOG.debug("The log of container '{}' is out of reach: {}", name, e.toString());
+                LOG.debug("Cannot read the log of container '{}': {}", name, e.toString());
             } finally {
                 ended = true;
             }

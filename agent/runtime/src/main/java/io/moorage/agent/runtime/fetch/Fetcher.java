@@ -61,7 +61,7 @@ public final class Fetcher {
                     throw new InterruptedException();
                 }
                 failed.increment();
-                throw new IOException("'%s' cannot be fetched: %s".formatted(shown(uri.value()), reason(e)), e);
+                throw new IOException("failed to fetch '%s': %s".formatted(shown(uri.value()), reason(e)), e);
             }
         }
         succeeded.increment();
@@ -95,7 +95,7 @@ public final class Fetcher {
                 case "file" -> writer.copy(Path.of(address.getPath()), target);
                 case "http", "https", "ftp" -> download(address.toURL(), writer, target);
                 default ->
-                    throw new IOException("'%s' is nothing that is fetched here; use http, https, ftp or file"
+                    throw new IOException("fetching from '%s' is not supported; use http, https, ftp or file"
                             .formatted(scheme.isEmpty() ? "a relative path" : scheme));
             }
         }
@@ -111,7 +111,7 @@ public final class Fetcher {
         var name = uri.outputFile().orElse(path.substring(path.lastIndexOf('/') + 1));
         var target = sandbox.resolve(name).normalize();
         if (name.isEmpty() || !target.startsWith(sandbox) || target.equals(sandbox)) {
-            throw new IOException("it has no name in the sandbox; give it one that lies there");
+            throw new IOException("no valid output file name; specify a path inside the sandbox");
         }
         return target;
     }
@@ -130,7 +130,7 @@ public final class Fetcher {
                 if (status / 100 == 3 && location != null) {
                     var next = URI.create(url.toString()).resolve(location);
                     if (!WEB.contains(String.valueOf(next.getScheme()).toLowerCase(Locale.ROOT))) {
-                        throw new IOException("it leads to '%s', which no server may name".formatted(next.getScheme()));
+                        throw new IOException("redirects to scheme '%s' are not allowed".formatted(next.getScheme()));
                     }
                     url = next.toURL();
                     http.disconnect();
@@ -138,7 +138,7 @@ public final class Fetcher {
                 }
                 if (status != HttpURLConnection.HTTP_OK) {
                     http.disconnect();
-                    throw new IOException("it was answered with status %d".formatted(status));
+                    throw new IOException("the server returned status %d".formatted(status));
                 }
             }
             try (InputStream in = connection.getInputStream()) {
@@ -146,7 +146,7 @@ public final class Fetcher {
             }
             return;
         }
-        throw new IOException("it leads from one address to the next, more than %d times".formatted(REDIRECTS_MAX));
+        throw new IOException("too many redirects (limit %d)".formatted(REDIRECTS_MAX));
     }
 
     /** As curl does with a name and a password in an address. */

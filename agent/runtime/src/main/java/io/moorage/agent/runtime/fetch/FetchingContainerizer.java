@@ -92,7 +92,7 @@ public final class FetchingContainerizer implements Containerizer {
             if (ended(id)) {
                 listener.on(new ContainerEvent.Failed(
                         id,
-                        "Cannot start container '%s': %s. Put it right and launch the task again."
+                        "Cannot start container '%s': %s. Fix the error and launch the task again."
                                 .formatted(id.value(), e.getMessage())));
             }
         }
@@ -111,7 +111,7 @@ public final class FetchingContainerizer implements Containerizer {
         } else {
             thread.interrupt();
             listener.on(new ContainerEvent.Exited(
-                    containerId, new ExitStatus.Signalled(signal), "It was ended while its files were fetched."));
+                    containerId, new ExitStatus.Signalled(signal), "The task was killed while its files were being fetched."));
         }
     }
 

@@ -34,7 +34,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
             ".zip", List.of("unzip", "-q", "-o"));
 
     private static final String COPY = """
-            if [ -e "$2" ] && [ ! -f "$2" ]; then echo "'$2' is no file" >&2; exit 1; fi
+            if [ -e "$2" ] && [ ! -f "$2" ]; then echo "'$2' is not a regular file" >&2; exit 1; fi
             mkdir -p "${1%/*}" && cat "$2" >"$1"
             """;
 
@@ -44,7 +44,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
         if (user.isPresent()) { // whether it is there at all is not for everybody to know
             shell(COPY, NOTHING, here(to), from.toString());
         } else if (!Files.isRegularFile(from)) {
-            throw new IOException("there is no such file on this host");
+            throw new IOException("no such file on this host");
         } else {
             makeFolderOf(to);
             Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
@@ -70,7 +70,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
         if (user.isPresent()) {
             shell("chmod a+x \"$1\"", NOTHING, here(file));
         } else if (!file.toFile().setExecutable(true, false)) {
-            throw new IOException("it cannot be made executable");
+            throw new IOException("cannot make the file executable");
         }
     }
 
@@ -81,7 +81,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
         if (ending.isPresent()) {
             var command = new ArrayList<>(UNPACKING.getOrDefault(ending.get(), List.of()));
             command.add(here(file));
-            run("it cannot be unpacked", command, NOTHING);
+            run("cannot extract the archive", command, NOTHING);
         } else if (name.endsWith(".gz")) {
             var unpacked = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
             shell("gzip -dc \"$1\" >\"$2\"", NOTHING, here(file), here(file.resolveSibling(unpacked)));
@@ -103,7 +103,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
     private void shell(String line, Path input, String... paths) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of("/bin/sh", "-c", line, "fetch"));
         command.addAll(List.of(paths));
-        run("it cannot be put into the sandbox", command, input);
+        run("cannot write the file to the sandbox", command, input);
     }
 
     /** An archive can make a program complain without end. */
@@ -126,7 +126,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
                     .start();
             int code = process.waitFor();
             if (code != 0) {
-                throw new IOException("%s: '%s' ended with code %d: %s"
+                throw new IOException("%s: '%s' exited with code %d: %s"
                         .formatted(problem, command.get(0), code, beginning(complaints)));
             }
         } finally {

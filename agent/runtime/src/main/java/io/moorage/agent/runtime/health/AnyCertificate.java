@@ -26,7 +26,7 @@ final class AnyCertificate extends X509ExtendedTrustManager {
             context.init(null, new TrustManager[] {new AnyCertificate()}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has TLS.", e);
+            throw new IllegalStateException("TLS is not available in this Java runtime.", e);
         }
     }
 

@@ -92,7 +92,7 @@ public final class HealthChecker implements AutoCloseable {
             var unused =
                     timer.schedule(() -> probes.execute(() -> probe(watch)), pause.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("Health checks are over: the agent ends.");
+            LOG.debug("Health checks stopped because the agent is shutting down.");
         }
     }
 
@@ -107,7 +107,7 @@ public final class HealthChecker implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             LOG.error(
-                    "A check of container '{}' failed, which is a bug.",
+                    "Internal error in a health check of container '{}'. This is a bug.",
                     watch.id().value(),
                     e);
         }

@@ -26,7 +26,7 @@ record ResponseHead(int status, String location) {
             deadline.bound(socket);
             int read = socket.getInputStream().read(buffer, filled, BYTES_MAX - filled);
             if (read < 0) {
-                throw new IOException("the connection ended before the response's head did");
+                throw new IOException("the connection closed before the response headers were complete");
             }
             filled += read;
             var head = finalHead(new String(buffer, 0, filled, StandardCharsets.ISO_8859_1));
@@ -34,7 +34,7 @@ record ResponseHead(int status, String location) {
                 return head.get();
             }
         }
-        throw new IOException("the response's head has more than %d bytes".formatted(BYTES_MAX));
+        throw new IOException("the response headers exceed %d bytes".formatted(BYTES_MAX));
     }
 
     private static Optional<ResponseHead> finalHead(String text) throws IOException {

@@ -68,7 +68,7 @@ public final class CgroupIsolator implements Isolator {
     }
 
     private static String missing(Cgroups cgroups) {
-        return "Limits by the cgroup controllers %s are not enforced: this host does not give them to the agent. Enable them to have tasks bounded."
+        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable them to enforce task limits."
                 .formatted(cgroups.missing());
     }
 
@@ -93,7 +93,7 @@ public final class CgroupIsolator implements Isolator {
         known.forEach(config -> unknown.remove(config.containerId()));
         for (var containerId : unknown) {
             LOG.info(
-                    "Container '{}' is not known any more; its processes and cgroups are removed.",
+                    "Removing the processes and cgroups of orphaned container '{}'.",
                     containerId.value());
         }
         remove(unknown);
@@ -112,7 +112,7 @@ public final class CgroupIsolator implements Isolator {
                     ? new HashSet<>()
                     : new HashSet<>(cgroups.get().containers());
         } catch (IOException e) {
-            LOG.warn("Cannot look for cgroups of earlier containers: {}.", e.toString());
+            LOG.warn("Cannot scan for cgroups of previous containers: {}.", e.toString());
             return new HashSet<>();
         }
     }
@@ -128,7 +128,7 @@ public final class CgroupIsolator implements Isolator {
         } catch (IOException e) {
             cleanup(containerId);
             return new Preparation.Refused(
-                    "Cannot start container '%s': its cgroups cannot be made (%s). Check that cgroupfs is writable and not full."
+                    "Cannot start container '%s': failed to create cgroups (%s). Check that cgroupfs is writable and not full."
                             .formatted(containerId.value(), e));
         }
         return Preparation.Isolation.execPrefix(
@@ -144,7 +144,7 @@ public final class CgroupIsolator implements Isolator {
         long until = System.nanoTime() + KILLING_MAX.toNanos();
         while (!killing.pass()) {
             if (System.nanoTime() - until > 0) {
-                LOG.warn("Container '{}' has processes that SIGKILL does not end.", containerId.value());
+                LOG.warn("Container '{}' still has processes after SIGKILL.", containerId.value());
                 return false;
             }
             LockSupport.parkNanos(PASS_PAUSE.toNanos());
@@ -158,7 +158,7 @@ public final class CgroupIsolator implements Isolator {
                 .map(
                         present -> new Limitation(
                                 new ExitStatus.OutOfMemory(),
-                                "The kernel ended it for using more memory than its limit. Give it more 'mem', or have it use less."));
+                                "Killed by the kernel for exceeding the memory limit. Increase 'mem' or reduce memory usage."));
     }
 
     @Override
@@ -168,7 +168,7 @@ public final class CgroupIsolator implements Isolator {
                 present.remove(containerId);
             } catch (IOException e) {
                 LOG.warn(
-                        "Cannot remove the cgroups of container '{}': {}. The next start tries again.",
+                        "Cannot remove the cgroups of container '{}': {}. Will retry when the agent restarts.",
                         containerId.value(),
                         e.toString());
             }

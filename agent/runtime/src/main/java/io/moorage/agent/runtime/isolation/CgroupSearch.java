@@ -110,7 +110,7 @@ final class CgroupSearch {
 
     private static Absent absent(String why) {
         return new Absent(
-                "Tasks run without cgroups (%s): no memory or cpu limit is enforced, and a process that leaves its task's session is found by its environment alone. Run the agent as root on a host with a writable cgroupfs to have both."
+                "Tasks run without cgroups (%s): memory and CPU limits are not enforced, and processes that leave the task session can only be tracked by their environment. To enable cgroups, run the agent as root on a host with a writable cgroupfs."
                         .formatted(why));
     }
 
@@ -122,7 +122,7 @@ final class CgroupSearch {
                     + HexFormat.of()
                             .formatHex(MessageDigest.getInstance("SHA-256").digest(path), 0, 6);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256.", e);
+            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
         }
     }
 
@@ -138,7 +138,7 @@ final class CgroupSearch {
             var lines = Files.readAllLines(file);
             if (lines.isEmpty() || !lines.getFirst().equals(HEADER)) {
                 throw new IOException(
-                        "'%s' does not begin with '%s'; it is of a newer version, or damaged".formatted(file, HEADER));
+                        "'%s' does not start with '%s'; the file is corrupt or was written by a newer version".formatted(file, HEADER));
             }
             var bases = new TreeMap<String, Path>();
             for (var line : lines.subList(1, lines.size())) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class EntryScript {
     private static final String ENTER = """
             while [ "$1" != -- ]; do
-              echo 0 >"$1" || { echo "This process cannot enter its cgroup '$1', so it does not start." >&2; exit 126; }
+              echo 0 >"$1" || { echo "Cannot start the process: failed to join cgroup '$1'." >&2; exit 126; }
               shift
             done
             shift

@@ -88,7 +88,7 @@ final class Container {
                 "Command terminated with signal " + signalled.signal()
                         + (signalled.coreDumped() ? " (core dumped)" : "");
             case ExitStatus.Unknown unknown ->
-                "Nobody saw how the command ended: the keeper, its parent, had been ended before it.";
+                "The exit status of the command is unknown: its parent process, the keeper, terminated first.";
         };
     }
 }

@@ -74,7 +74,7 @@ final class ContainerEnding implements AutoCloseable {
                 batch.clear();
             }
         } catch (InterruptedException e) {
-            LOG.debug("No more containers are ended: this runtime is closed.");
+            LOG.debug("Skipping container cleanup: the runtime is closed.");
         }
     }
 
@@ -101,7 +101,7 @@ final class ContainerEnding implements AutoCloseable {
                 order.then().run();
             } catch (RuntimeException e) {
                 LOG.error(
-                        "What follows the end of container '{}' failed.",
+                        "Cleanup of container '{}' failed.",
                         order.containerId().value(),
                         e);
             }
@@ -127,7 +127,7 @@ final class ContainerEnding implements AutoCloseable {
             }
             return true;
         } catch (KeeperUnavailableException e) {
-            LOG.warn("Cannot have the keeper end container '{}': {}", containerId.value(), e.getMessage());
+            LOG.warn("Cannot kill container '{}' through the keeper: {}", containerId.value(), e.getMessage());
             return false;
         }
     }

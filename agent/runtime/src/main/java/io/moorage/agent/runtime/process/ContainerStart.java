@@ -68,7 +68,7 @@ final class ContainerStart {
         if (!ProgramSearch.finds(container)) {
             return failed(
                     container.containerId(),
-                    "there is no program '%s' in its sandbox's or its PATH's directories"
+                    "program '%s' not found in the sandbox or on PATH"
                             .formatted(container.task().command().value()));
         }
         var limits = Limits.of(container.task())
@@ -104,7 +104,7 @@ final class ContainerStart {
                 return ask(request);
             } catch (KeeperUnavailableException e) {
                 LOG.warn(
-                        "Start of container '{}', attempt {}: {}",
+                        "Failed to start container '{}' (attempt {}): {}",
                         container.containerId().value(),
                         attempt,
                         e.getMessage());
@@ -164,7 +164,7 @@ final class ContainerStart {
     /** The first argument of a program is its own name, which a process gets from its path here. */
     static List<String> argv(CommandInfo command) {
         if (command.value().isEmpty()) {
-            throw new IllegalArgumentException("it has no command and no image to take one from");
+            throw new IllegalArgumentException("the task has neither a command nor an image");
         }
         if (command.shell()) {
             return List.of("/bin/sh", "-c", command.value());

@@ -48,7 +48,7 @@ final class KeeperLink implements AutoCloseable {
     /** A connected client; blocks while one is connected or a keeper is started. */
     synchronized KeeperClient client() throws KeeperUnavailableException {
         if (closed) {
-            throw new KeeperUnavailableException("This agent's runtime is closed.");
+            throw new KeeperUnavailableException("The agent runtime is closed.");
         }
         if (client == null) {
             var connecting = new Listener();
@@ -67,11 +67,11 @@ final class KeeperLink implements AutoCloseable {
         try {
             return KeeperClient.connect(config.keeperDirectory(), connecting, config.keeperDeadline());
         } catch (KeeperUnavailableException e) {
-            LOG.debug("No keeper listens yet: {}", e.getMessage());
+            LOG.debug("No keeper is listening yet: {}", e.getMessage());
         }
         try {
             var keeper = KeeperProcess.start(config.javaHome(), config.keeperClasspath(), config.keeperDirectory());
-            LOG.info("Keeper {} of '{}' started.", keeper.pid(), config.keeperDirectory());
+            LOG.info("Started keeper {} in '{}'.", keeper.pid(), config.keeperDirectory());
             return keeper.connect(connecting, config.keeperDeadline());
         } catch (KeeperUnavailableException e) {
             throw e;
@@ -122,7 +122,7 @@ final class KeeperLink implements AutoCloseable {
         public void disconnected(String sentence) {
             Thread.ofPlatform().daemon().name("keeper-lost").start(() -> {
                 if (ended(this)) {
-                    LOG.warn("The keeper is out of sight: {}", sentence);
+                    LOG.warn("Disconnected from the keeper: {}", sentence);
                     lost.run();
                 }
             });

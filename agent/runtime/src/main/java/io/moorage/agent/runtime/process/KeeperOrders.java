@@ -52,7 +52,7 @@ final class KeeperOrders implements AutoCloseable {
                     LOG.debug("{}", refused.refusal().sentence());
                 }
             } catch (KeeperUnavailableException e) {
-                LOG.debug("Cannot have container '{}' forgotten yet: {}", id.value(), e.getMessage());
+                LOG.debug("Cannot remove container '{}' from the keeper yet: {}", id.value(), e.getMessage());
             }
         });
     }
@@ -61,7 +61,7 @@ final class KeeperOrders implements AutoCloseable {
         try {
             threads.execute(order);
         } catch (RejectedExecutionException e) {
-            LOG.debug("This runtime is closed; the next one makes up for it.");
+            LOG.debug("The runtime is closed; the request is deferred until the agent restarts.");
         }
     }
 
@@ -71,7 +71,7 @@ final class KeeperOrders implements AutoCloseable {
         threads.shutdown();
         try {
             if (!threads.awaitTermination(CLOSING_SECONDS_MAX, TimeUnit.SECONDS)) {
-                LOG.warn("An order to the keeper does not end.");
+                LOG.warn("Timed out waiting for a keeper request to finish.");
                 threads.shutdownNow();
             }
         } catch (InterruptedException e) {

@@ -31,7 +31,7 @@ public record ProcessConfig(
     public ProcessConfig {
         keeperClasspath = List.copyOf(keeperClasspath);
         if (startsMax < 1) {
-            throw new IllegalArgumentException("At least 1 container starts at once, not %d.".formatted(startsMax));
+            throw new IllegalArgumentException("The limit on concurrent container starts must be at least 1; got %d.".formatted(startsMax));
         }
     }
 
@@ -58,7 +58,7 @@ public record ProcessConfig(
             return Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("Cannot find the archive of " + type + ".", e);
+            throw new IllegalStateException("Cannot find the JAR that contains " + type + ".", e);
         }
     }
 }

@@ -104,7 +104,7 @@ public final class ProcessContainerizer implements Containerizer {
             });
             destroyUnknown(tasks);
         } catch (KeeperUnavailableException e) {
-            LOG.warn("Cannot adopt containers yet: {}", e.getMessage());
+            LOG.warn("Cannot recover containers yet: {}", e.getMessage());
             turns.later(RETRY, () -> adopt(known));
         }
     }
@@ -117,7 +117,7 @@ public final class ProcessContainerizer implements Containerizer {
                 FirstProcess.UNCERTAIN,
                 () -> turns.post(() -> failed(
                         container,
-                        "Container '%s' was not started before the agent ended. Launch the task again."
+                        "Container '%s' was not started before the agent stopped. Launch the task again."
                                 .formatted(container.id().value()))));
     }
 
@@ -153,7 +153,7 @@ public final class ProcessContainerizer implements Containerizer {
             });
             destroyUnknown(tasks);
         } catch (KeeperUnavailableException e) {
-            LOG.warn("Cannot ask the keeper what happened meanwhile: {}", e.getMessage());
+            LOG.warn("Cannot reconcile container state with the keeper: {}", e.getMessage());
             turns.later(RETRY, this::reconcile);
         }
     }
@@ -169,7 +169,7 @@ public final class ProcessContainerizer implements Containerizer {
             if (containers.size() >= CONTAINERS_MAX) {
                 failed(
                         container,
-                        "Cannot start container '%s': %d containers are here, the most. Wait until some have ended."
+                        "Cannot start container '%s': the agent has reached its container limit (%d). Wait for other containers to exit."
                                 .formatted(id.value(), CONTAINERS_MAX));
                 return;
             }
@@ -201,7 +201,7 @@ public final class ProcessContainerizer implements Containerizer {
         try {
             return containerStart.start(config);
         } catch (RuntimeException e) {
-            LOG.error("Start of container '{}' failed.", config.containerId().value(), e);
+            LOG.error("Failed to start container '{}'.", config.containerId().value(), e);
             return new ContainerStart.Outcome.Failed("Cannot start container '%s': %s. This is a bug."
                     .formatted(config.containerId().value(), e));
         }
@@ -233,7 +233,7 @@ public final class ProcessContainerizer implements Containerizer {
 
     private void destroy(KeeperTask task) {
         var id = new ContainerId(task.id().value());
-        LOG.info("Container '{}' is not known to the agent; it is destroyed.", id.value());
+        LOG.info("Destroying orphaned container '{}'.", id.value());
         ending.order(new ContainerEnding.Order(
                 id, "", task.identity().pid(), FirstProcess.MAY_RUN, () -> orders.forget(id, () -> {})));
     }
@@ -307,7 +307,7 @@ public final class ProcessContainerizer implements Containerizer {
                 }
             }
             case ENDING, EXITED, FAILED ->
-                LOG.debug("Container '{}' has ended already.", container.id().value());
+                LOG.debug("Container '{}' has already terminated.", container.id().value());
         }
     }
 
@@ -316,7 +316,7 @@ public final class ProcessContainerizer implements Containerizer {
         turns.post(() -> {
             var container = containers.get(containerId);
             if (container != null && !container.ended()) {
-                LOG.warn("Container '{}' has not ended, so it is not removed.", containerId.value());
+                LOG.warn("Cannot remove container '{}': it has not terminated.", containerId.value());
                 return;
             }
             containers.remove(containerId);
@@ -341,7 +341,7 @@ public final class ProcessContainerizer implements Containerizer {
         try {
             listener.on(event);
         } catch (RuntimeException e) {
-            LOG.error("The listener failed at {}.", event, e);
+            LOG.error("The listener failed to handle {}.", event, e);
         }
     }
 
@@ -355,7 +355,7 @@ public final class ProcessContainerizer implements Containerizer {
         link.close();
         try {
             if (!starters.awaitTermination(CLOSING_MAX.toNanos(), TimeUnit.NANOSECONDS)) {
-                LOG.warn("A start of a container does not end.");
+                LOG.warn("Timed out waiting for a container start to finish.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

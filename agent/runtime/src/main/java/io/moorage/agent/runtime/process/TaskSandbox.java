@@ -35,7 +35,7 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
                 Files.deleteIfExists(sandbox.resolve("stderr"));
             }
         } catch (IOException e) {
-            throw new IOException("its sandbox '%s' cannot be made (%s)".formatted(sandbox, e), e);
+            throw new IOException("failed to create sandbox '%s' (%s)".formatted(sandbox, e), e);
         }
         linkVolumes(sandbox);
     }
@@ -46,15 +46,15 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             var folder = Path.of(volume.hostPath());
             var link = sandbox.resolve(volume.containerPath()).normalize();
             if (!Files.isDirectory(folder)) {
-                throw new IOException("its volume '%s' is not on this host".formatted(folder));
+                throw new IOException("volume '%s' does not exist on this host".formatted(folder));
             }
             if (!link.startsWith(sandbox) || link.equals(sandbox)) {
-                throw new IOException("its volume at '%s' leads out of its sandbox".formatted(volume.containerPath()));
+                throw new IOException("the volume at '%s' points outside the sandbox".formatted(volume.containerPath()));
             }
             if (user.isPresent()) {
                 handOver(folder, user.get());
                 if (!user.get().perform(sandbox, link(sandbox.relativize(link), folder), LINKING_MAX)) {
-                    throw new IOException("its volume cannot be linked at '%s' of its sandbox; is something else there?"
+                    throw new IOException("failed to link the volume at '%s' in the sandbox; check whether the path already exists"
                             .formatted(volume.containerPath()));
                 }
             } else {

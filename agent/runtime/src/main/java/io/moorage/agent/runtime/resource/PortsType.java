@@ -34,7 +34,7 @@ public final class PortsType implements ResourceType {
                 && ranges.ranges().getLast().end() <= PORT_MAX;
         return possible
                 ? Optional.empty()
-                : Optional.of("Cannot give out ports %s: ports are ranges within 1 to %d. Ask for some."
+                : Optional.of("Cannot allocate ports %s: request at least one port range between 1 and %d."
                         .formatted(requested, PORT_MAX));
     }
 

@@ -29,7 +29,7 @@ record ScalarType(String name, String unit, ToDoubleFunction<HostFacts> amount) 
     public Optional<String> validate(Value requested) {
         return requested instanceof Value.Scalar scalar && scalar.thousandths() > 0
                 ? Optional.empty()
-                : Optional.of("Cannot give out %s of '%s': it is an amount of %s above 0. Ask for one."
+                : Optional.of("Cannot allocate %s of '%s': request a positive amount of %s."
                         .formatted(requested, name, unit));
     }
 }
