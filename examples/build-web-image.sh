@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the image of web-docker.json on this host, FROM scratch with busybox' httpd: no registry is asked.
+# Builds the image of web-docker.json on this host, FROM scratch with busybox' httpd: no registry is needed.
 set -euo pipefail
 
 image=moorage-example/web:1
@@ -7,11 +7,11 @@ image=moorage-example/web:1
 say() { printf '%s\n' "$*" >&2; }
 
 command -v docker >/dev/null || {
-  say "There is no 'docker' command. On Debian or Ubuntu: apt-get install docker.io"
+  say "The 'docker' command was not found. On Debian or Ubuntu: apt-get install docker.io"
   exit 1
 }
 docker version >/dev/null 2>&1 || {
-  say "No Docker engine answers. Start one, such as with: systemctl start docker"
+  say "Cannot reach the Docker engine. Start it, for example with: systemctl start docker"
   exit 1
 }
 
@@ -30,11 +30,11 @@ find_busybox() {
 
 if ! busybox=$(find_busybox); then
   if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
-    say "Installing busybox-static, of which the image is made."
+    say "Installing busybox-static to build the image."
     apt-get install -y -q busybox-static >&2
     busybox=$(find_busybox)
   else
-    say "The image is made of a static busybox, which is not here. On Debian or Ubuntu, as root: apt-get install busybox-static"
+    say "The image needs a static busybox, which is not installed. On Debian or Ubuntu, as root: apt-get install busybox-static"
     exit 1
   fi
 fi
@@ -52,4 +52,4 @@ ENTRYPOINT ["/bin/busybox"]
 CMD ["httpd", "-f", "-p", "8080", "-h", "/www"]
 DOCKERFILE
 docker build -q -t "$image" "$folder" >/dev/null
-say "Image '$image' is on this host. Next: moor run examples/web-docker.json"
+say "Built image '$image'. Next: moor run examples/web-docker.json"

@@ -11,7 +11,7 @@ out=$target/classes/META-INF/resources/moorage-ui
 stamp=$target/page.stamp
 
 plain_page() {
-  echo "moorage-ui: $1 The plain page is packaged instead." >&2
+  echo "moorage-ui: $1 Packaging a fallback page instead of the web UI." >&2
   rm -rf "$out" "$stamp"
   mkdir -p "$out"
   cp src/main/build/plain.html "$out/index.html"
@@ -34,7 +34,7 @@ done
 if ! cmp -s package-lock.json node_modules/.moorage-lock; then
   # Few retries: without a network the plain page should come soon.
   npm ci --ignore-scripts --no-audit --no-fund --prefer-offline --fetch-retries=1 --fetch-retry-mintimeout=1000 \
-    >"$target/npm-ci.log" 2>&1 || plain_page "npm ci failed; $target/npm-ci.log says why."
+    >"$target/npm-ci.log" 2>&1 || plain_page "npm ci failed; see $target/npm-ci.log."
   cp package-lock.json node_modules/.moorage-lock
 fi
 

@@ -49,6 +49,8 @@ export function lasting(seconds: number): string {
   return seconds < 10 ? `${number.format(seconds)} s` : span(Math.round(seconds));
 }
 
+export const count = (n: number, word: string, words = `${word}s`): string => `${n} ${n === 1 ? word : words}`;
+
 export const whole = (count: number): string => number.format(count);
 
 const clock = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });

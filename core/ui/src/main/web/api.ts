@@ -292,7 +292,7 @@ function sentenceOf(status: number, text: string): string {
   } catch {
     // Not JSON: a proxy's page, or nothing at all. The status must do.
   }
-  return `The master answered with status ${status}.`;
+  return `The master returned status ${status}.`;
 }
 
 export async function call<T>(method: string, path: string, body?: unknown): Promise<T> {

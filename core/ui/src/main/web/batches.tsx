@@ -17,11 +17,11 @@ const ended = (batch: Batch): number => batch.succeeded + batch.failed;
 /** Words beside colours: what the bar shows is said below it. */
 function Progress({ batch }: { batch: Batch }) {
   const width = (tasks: number) => ({ width: `${(100 * tasks) / Math.max(1, batch.tasks)}%` });
-  const said = `${whole(ended(batch))} of ${whole(batch.tasks)} ended`;
+  const said = `${whole(ended(batch))} of ${whole(batch.tasks)} done`;
   const parts = [
     said,
     batch.failed > 0 ? `${whole(batch.failed)} failed` : '',
-    batch.live > 0 ? `${whole(batch.live)} under way` : '',
+    batch.live > 0 ? `${whole(batch.live)} active` : '',
     batch.secondsLeft === undefined ? '' : `about ${lasting(batch.secondsLeft)} left`,
   ];
   return (
@@ -53,8 +53,8 @@ function Steering({ batch, deed }: { batch: Batch; deed: Deed }) {
         <button
           type="button"
           disabled={deed.busy}
-          aria-label={`Retry what failed of ${batch.id}`}
-          onClick={() => deed.run(`Retry what failed of ${batch.id}`, () => batchActions.retry(batch.id))}
+          aria-label={`Retry failed tasks of ${batch.id}`}
+          onClick={() => deed.run(`Retry failed tasks of ${batch.id}`, () => batchActions.retry(batch.id))}
         >
           Retry failed
         </button>
@@ -67,8 +67,8 @@ function Steering({ batch, deed }: { batch: Batch; deed: Deed }) {
         onClick={() =>
           confirm({
             title: `${verb} ${batch.id}?`,
-            text: `${over ? '' : 'What runs of it is stopped. '}The job and how its tasks ended are forgotten.`,
-            yes: `${verb} it`,
+            text: `${over ? '' : 'Running tasks will be killed. '}The job and its results will be deleted.`,
+            yes: `${verb} batch`,
             then: () => deed.run(`${verb} ${batch.id}`, () => batchActions.cancel(batch.id)),
           })
         }
@@ -87,8 +87,8 @@ export function BatchesPage() {
     <>
       <h1>Batches</h1>
       <Outcome deed={deed} />
-      {problem && <p class="note bad">The batch framework does not answer: {problem}</p>}
-      <Table title="Batches" head={['Batch', 'State', 'Progress', 'Made', 'Do']}>
+      {problem && <p class="note bad">The batch framework is unavailable: {problem}</p>}
+      <Table title="Batches" head={['Batch', 'State', 'Progress', 'Created', 'Actions']}>
         {(value?.jobs ?? []).map((batch) => (
           <tr key={batch.id}>
             <th scope="row">
@@ -111,7 +111,7 @@ export function BatchesPage() {
           </tr>
         ))}
       </Table>
-      {value?.jobs.length === 0 && <p class="empty">No batch yet: “moor run examples/sweep.json” makes one of a hundred tasks.</p>}
+      {value?.jobs.length === 0 && <p class="empty">No batch jobs yet. Try “moor run examples/sweep.json”, which runs 100 tasks.</p>}
     </>
   );
 }
@@ -124,7 +124,7 @@ export function BatchPage({ id }: { id: string }) {
       <>
         <h1>{id}</h1>
         <Outcome deed={deed} />
-        <p class="empty">{problem ?? 'Looking …'}</p>
+        <p class="empty">{problem ?? 'Loading…'}</p>
         <a href="#/batches">All batches</a>
       </>
     );
@@ -137,8 +137,8 @@ export function BatchPage({ id }: { id: string }) {
       </div>
       <div class="card" data-testid="progress">
         <Progress batch={batch} />
-        {batch.tasksPerSecond !== undefined && batch.tasksPerSecond > 0 && <>, {whole(batch.tasksPerSecond)} a second</>}
-        {batch.endedAt && <>, over since {moment(batch.endedAt)}</>}
+        {batch.tasksPerSecond !== undefined && batch.tasksPerSecond > 0 && <>, {whole(batch.tasksPerSecond)} per second</>}
+        {batch.endedAt && <>, finished {moment(batch.endedAt)}</>}
       </div>
       {batch.why.length > 0 && (
         <div class="why" data-testid="why">
@@ -164,7 +164,7 @@ export function BatchPage({ id }: { id: string }) {
 
 const KINDS = [
   ['failed', 'Failed'],
-  ['live', 'Under way'],
+  ['live', 'Active'],
   ['succeeded', 'Succeeded'],
   ['waiting', 'Waiting'],
 ] as const;
@@ -178,7 +178,7 @@ function Results({ batch }: { batch: WholeBatch }) {
   const { frameworkId } = batch;
   return (
     <>
-      <div class="row" role="group" aria-label="Which tasks">
+      <div class="row" role="group" aria-label="Filter tasks">
         {KINDS.map(([name, title]) => (
           <button key={name} type="button" aria-pressed={kind === name} onClick={() => setKind(name)}>
             {title}
@@ -186,12 +186,12 @@ function Results({ batch }: { batch: WholeBatch }) {
         ))}
       </div>
       {problem && <p class="note bad">{problem}</p>}
-      <Table title="Tasks of this batch" head={['Index', 'State', 'How it ended', 'Tries', 'Output']}>
+      <Table title="Tasks of this batch" head={['Index', 'State', 'Result', 'Attempts', 'Output']}>
         {(value?.results ?? []).map((result) => (
           <tr key={result.index} class={result.taskId !== undefined && result.taskId === chosen?.taskId ? 'chosen' : ''}>
             <th scope="row">{result.index}</th>
             <td>
-              <Badge word={result.state === 'live' ? 'under way' : result.state} tone={TONES[result.state] ?? 'calm'} />
+              <Badge word={result.state === 'live' ? 'active' : result.state} tone={TONES[result.state] ?? 'calm'} />
             </td>
             <td>{result.sentence ?? (result.exitCode === undefined ? '' : `exit code ${result.exitCode}`)}</td>
             <td class="number">{result.tries}</td>
@@ -212,10 +212,10 @@ function Results({ batch }: { batch: WholeBatch }) {
           </tr>
         ))}
       </Table>
-      {value?.results.length === 0 && <p class="empty">No task of this kind.</p>}
+      {value?.results.length === 0 && <p class="empty">No tasks in this state.</p>}
       {value?.next !== undefined && (
         <p class="dim">
-          The first {RESULTS_MAX}. “moor batch results {batch.id}” lists all.
+          Showing the first {RESULTS_MAX}. “moor batch results {batch.id}” prints the full list.
         </p>
       )}
       {frameworkId && chosen?.taskId && chosen.agentId && (

@@ -1,5 +1,5 @@
 /** What the cluster has: gauges, agents, frameworks. */
-import { amount, bytes, print, since } from './amounts';
+import { amount, bytes, count, print, since } from './amounts';
 import type { Agent, Framework, Grid, Master, Values } from './api';
 import { Explain } from './explain';
 import { useAnswer, type View } from './live';
@@ -23,7 +23,7 @@ function Gauge({ name, title, used, offered, total }: { name: string; title: str
     <section class="card gauge" aria-label={title}>
       <h2>{title}</h2>
       <p>
-        <strong>{print(name, used)}</strong> used of {print(name, total)}
+        <strong>{print(name, used)}</strong> allocated of {print(name, total)}
       </p>
       <div class="bar" aria-hidden="true">
         <span class="used" style={{ width: percent(used) }} />
@@ -37,16 +37,16 @@ function Gauge({ name, title, used, offered, total }: { name: string; title: str
 function gridSentence(grid: Grid): string {
   switch (grid.phase) {
     case 'OFF':
-      return 'None: event streams resume from memory alone.';
+      return 'Disabled: event streams resume from memory only.';
     case 'WAITING':
     case 'STARTING':
       return 'Starting.';
     case 'FAILED':
-      return `${grid.reason} It is tried again; everything else goes on.`;
+      return `${grid.reason} The master continues without the grid and will retry.`;
     case 'RUNNING':
       return (
         `${count(grid.entries ?? 0, 'entry', 'entries')}, ${bytes(grid.bytes ?? 0)}, ` +
-        (grid.lagTurns > 0 ? `${count(grid.lagTurns, 'turn')} and ${grid.lagMillis} ms behind` : 'nothing behind') +
+        (grid.lagTurns > 0 ? `${count(grid.lagTurns, 'turn')} and ${grid.lagMillis} ms behind` : 'up to date') +
         `, ${count(grid.members - 1, 'follower')}.`
       );
   }
@@ -54,8 +54,8 @@ function gridSentence(grid: Grid): string {
 
 function GridCard({ grid }: { grid: Grid }) {
   return (
-    <section class="card" aria-label="Ring of changes">
-      <h2>Ring of changes</h2>
+    <section class="card" aria-label="Change feed">
+      <h2>Change feed</h2>
       <p>
         {grid.phase === 'FAILED' && <Badge word="failed" tone="bad" />} {gridSentence(grid)}
       </p>
@@ -63,7 +63,7 @@ function GridCard({ grid }: { grid: Grid }) {
   );
 }
 
-const MASTER_STATES = { LEADS: 'leads', STANDS_BY: 'stands by', SILENT: 'silent' } as const;
+const MASTER_STATES = { LEADS: 'leader', STANDS_BY: 'standby', SILENT: 'no response' } as const;
 
 function MastersCard({ masters }: { masters: Master[] }) {
   return (
@@ -112,7 +112,7 @@ export function ClusterPage({ view }: { view: View }) {
       {view.grid && <GridCard grid={view.grid} />}
       {uneasy.length + plugins.length > 0 && (
         <>
-          <h2>Needs a look</h2>
+          <h2>Needs attention</h2>
           <ul class="plain">
             {plugins.map((plugin) => (
               <li key={plugin.id || plugin.source} class="card">
@@ -134,8 +134,6 @@ export function ClusterPage({ view }: { view: View }) {
   );
 }
 
-const count = (n: number, word: string, words = `${word}s`): string => `${n} ${n === 1 ? word : words}`;
-
 const usage = (agent: { used?: Values; resources?: Values }, name: string): string =>
   agent.resources
     ? `${print(name, amount(agent.used, name))} / ${print(name, amount(agent.resources, name))}`
@@ -143,10 +141,10 @@ const usage = (agent: { used?: Values; resources?: Values }, name: string): stri
 
 function agentWord(agent: Agent) {
   if (agent.drain) return <Badge word={agent.drain.toLowerCase()} tone={agent.drain === 'DRAINING' ? 'busy' : 'calm'} />;
-  if (agent.maintenance) return <Badge word={`maintained from ${agent.maintenance.start}`} tone="busy" />;
+  if (agent.maintenance) return <Badge word={`maintenance from ${agent.maintenance.start}`} tone="busy" />;
   if (agent.deactivatedAt) return <Badge word="deactivated" tone="calm" />;
   if (agent.connected) return <Badge word="connected" tone="good" />;
-  return agent.awaited ? <Badge word="awaited" tone="busy" /> : <Badge word={agent.standing.toLowerCase()} tone="bad" />;
+  return agent.awaited ? <Badge word="awaiting reconnect" tone="busy" /> : <Badge word={agent.standing.toLowerCase()} tone="bad" />;
 }
 
 export function AgentsPage({ view }: { view: View }) {
@@ -179,7 +177,7 @@ export function AgentsPage({ view }: { view: View }) {
           </tr>
         ))}
       </Table>
-      {agents.length === 0 && <p class="empty">No agent has registered. Start one with “moor agent --master HOST:PORT”.</p>}
+      {agents.length === 0 && <p class="empty">No agents are registered. Start one with “moor agent --master HOST:PORT”.</p>}
     </>
   );
 }
@@ -197,7 +195,7 @@ export function FrameworksPage({ view }: { view: View }) {
   return (
     <>
       <h1>Frameworks</h1>
-      <Table title="Frameworks" head={['Name', 'State', 'Roles', 'Tasks', 'Offers', 'Unanswered', 'CPUs', 'Memory', 'Dominant share']}>
+      <Table title="Frameworks" head={['Name', 'State', 'Roles', 'Tasks', 'Offers', 'Outstanding', 'CPUs', 'Memory', 'Dominant share']}>
         {(view.state?.frameworks ?? []).map((framework) => (
           <tr key={framework.id}>
             <th scope="row">
@@ -212,8 +210,8 @@ export function FrameworksPage({ view }: { view: View }) {
               <Explain id={framework.id} />
             </th>
             <td>
-              <Badge word={framework.connected ? 'connected' : 'away'} tone={framework.connected ? 'good' : 'bad'} />{' '}
-              {framework.suppressed.length > 0 && <Badge word="wants no offers" tone="calm" />}
+              <Badge word={framework.connected ? 'connected' : 'disconnected'} tone={framework.connected ? 'good' : 'bad'} />{' '}
+              {framework.suppressed.length > 0 && <Badge word="offers suppressed" tone="calm" />}
             </td>
             <td>{framework.roles.join(', ')}</td>
             <td class="number">{framework.tasks}</td>

@@ -1,5 +1,6 @@
 /** Why something waits, asked of the plugin that runs it and of the master: rule by rule, with what would have to change. */
 import { useState } from 'preact/hooks';
+import { count } from './amounts';
 import { type Advice, type OfferExplanation, type WaitingWork, explainActions } from './api';
 
 interface Answer {
@@ -27,7 +28,7 @@ export function Explain({ plugin, id }: { plugin?: string; id: string }) {
         Explain
       </button>
       {answer && (
-        <section class="card" aria-label="Why it waits">
+        <section class="card" aria-label="Scheduling explanation">
           {answer.problem && <p role="alert">{answer.problem}</p>}
           {answer.work && <Work work={answer.work} />}
           {answer.offers?.claimants.map((claimant) => (
@@ -35,22 +36,22 @@ export function Explain({ plugin, id }: { plugin?: string; id: string }) {
               <h3>Role {claimant.role}</h3>
               {claimant.starved && (
                 <p>
-                  <strong>starved</strong> since {claimant.starved.since}, {claimant.starved.preempted} tasks were preempted for role{' '}
+                  <strong>starved</strong> since {claimant.starved.since}, {count(claimant.starved.preempted, 'task')} preempted for role{' '}
                   {claimant.starved.role}: {claimant.starved.sentence}
                 </p>
               )}
-              {claimant.offered.count > 0 && <p>{claimant.offered.count} agents are offered next.</p>}
+              {claimant.offered.count > 0 && <p>{count(claimant.offered.count, 'agent')} will be offered next.</p>}
               {claimant.refusals.map((refusal) => (
                 <div key={refusal.rule}>
                   <p>
-                    <strong>{refusal.rule}</strong> {refusal.count} of {claimant.agents} agents
+                    <strong>{refusal.rule}</strong> {refusal.count} of {count(claimant.agents, 'agent')}
                   </p>
                   <ul>
                     {refusal.examples.map((example) => (
                       <li key={example.agentId}>
                         {example.sentence}
                         {example.advice.map((advice: Advice) => (
-                          <small key={advice.sentence}>To change it: {advice.sentence}</small>
+                          <small key={advice.sentence}>To fix: {advice.sentence}</small>
                         ))}
                       </li>
                     ))}
@@ -78,14 +79,14 @@ function Work({ work }: { work: WaitingWork }) {
   return (
     <>
       <p>
-        {work.waiting} waiting, {work.offersConsidered ?? 0} offers considered.
+        {work.waiting} waiting, {count(work.offersConsidered ?? 0, 'offer')} considered.
       </p>
       {(work.deciders ?? []).map((decider) => (
         <p key={`${decider.decider} ${decider.reason}`}>
-          {decider.decider} said no to {decider.offers} offers: {decider.reason.toLowerCase()}
+          {decider.decider} rejected {count(decider.offers, 'offer')}: {decider.reason.toLowerCase()}
         </p>
       ))}
-      {work.nearestMiss && <p>Nearest miss: {work.nearestMiss.sentence}</p>}
+      {work.nearestMiss && <p>Closest match: {work.nearestMiss.sentence}</p>}
     </>
   );
 }

@@ -49,14 +49,14 @@ export function JobsPage() {
     <>
       <h1>Jobs</h1>
       <Outcome deed={deed} />
-      {problem && <p class="note bad">The cron framework does not answer: {problem}</p>}
-      <Table title="Jobs" head={['Job', 'State', 'Last run', 'Next', 'Schedule', 'Do']}>
+      {problem && <p class="note bad">The cron framework is unavailable: {problem}</p>}
+      <Table title="Jobs" head={['Job', 'State', 'Last run', 'Next', 'Schedule', 'Actions']}>
         {jobs.slice(0, ROWS_MAX).map((job) => (
           <Line key={job.name} job={job} deed={deed} now={now} />
         ))}
       </Table>
-      {jobs.length > ROWS_MAX && <p class="dim">The first {ROWS_MAX}. “moor jobs” lists all.</p>}
-      {value && jobs.length === 0 && <p class="empty">No cron job yet: “moor run examples/nightly.json” makes one.</p>}
+      {jobs.length > ROWS_MAX && <p class="dim">Showing the first {ROWS_MAX}. “moor jobs” prints the full list.</p>}
+      {value && jobs.length === 0 && <p class="empty">No cron jobs yet. Create one with “moor run examples/nightly.json”.</p>}
     </>
   );
 }
@@ -118,7 +118,7 @@ export function JobPage({ name }: { name: string }) {
       <>
         <h1>{name}</h1>
         <Outcome deed={deed} />
-        <p class="empty">{problem ?? 'Looking …'}</p>
+        <p class="empty">{problem ?? 'Loading…'}</p>
         <a href="#/jobs">All jobs</a>
       </>
     );
@@ -143,7 +143,7 @@ export function JobPage({ name }: { name: string }) {
         <Explain plugin="cron" id={name} />
         {running.length > 0 && (
           <button type="button" class="danger" disabled={deed.busy} onClick={() => deed.run('Stop', () => jobActions.kill(name))}>
-            Stop what runs
+            Stop running tasks
           </button>
         )}
         <button
@@ -153,8 +153,8 @@ export function JobPage({ name }: { name: string }) {
           onClick={() =>
             confirm({
               title: `Remove ${name}?`,
-              text: 'What runs of it is stopped, and its definition and history are forgotten.',
-              yes: 'Remove it',
+              text: 'Running tasks will be killed, and the job and its history will be deleted.',
+              yes: 'Remove job',
               then: () => deed.run('Remove', () => jobActions.remove(name)),
             })
           }
@@ -173,7 +173,7 @@ export function JobPage({ name }: { name: string }) {
           ))}
         </ol>
       ) : (
-        <p class="empty">{job.parents ? `It runs after ${job.parents.join(' and ')}.` : 'No slot is to come.'}</p>
+        <p class="empty">{job.parents ? `Runs after ${job.parents.join(' and ')}.` : 'No upcoming runs.'}</p>
       )}
       <h2>Runs</h2>
       <Runs job={job} shown={shown?.taskId} show={setChosen} now={now} />
@@ -195,7 +195,7 @@ function Runs({ job, shown, show, now }: RunsProps) {
   const [all, setAll] = useState(false);
   const { running, history } = job[EXPLAIN];
   if (running.length + history.length === 0) {
-    return <p class="empty">It has not run yet.</p>;
+    return <p class="empty">This job has not run yet.</p>;
   }
   const output = (run: { taskId?: string; agentId?: string; due?: string }) =>
     run.taskId &&
@@ -214,7 +214,7 @@ function Runs({ job, shown, show, now }: RunsProps) {
   const rowClass = (taskId: string | undefined) => (taskId !== undefined && taskId === shown ? 'chosen' : '');
   return (
     <>
-      <Table title="Runs of this job" head={['Due', 'How', 'Exit', 'Took', 'Try', 'Host', 'Output']}>
+      <Table title="Runs of this job" head={['Due', 'Result', 'Exit', 'Duration', 'Attempt', 'Host', 'Output']}>
         {running.map((run) => (
           <tr key={run.taskId} class={rowClass(run.taskId)}>
             <th scope="row">{moment(run.due)}</th>
@@ -292,9 +292,9 @@ function Definition({ job }: { job: Job }) {
           <dd>{job.parents.join(', ')}</dd>
         </>
       )}
-      <dt>Each run</dt>
+      <dt>Per run</dt>
       <dd>
-        {print('cpus', job.cpus)} cpus, {print('mem', job.mem)} memory, {print('disk', job.disk)} disk, {job.retries === 0 ? 'one try' : `up to ${job.retries + 1} tries`}
+        {print('cpus', job.cpus)} cpus, {print('mem', job.mem)} memory, {print('disk', job.disk)} disk, {job.retries === 0 ? '1 attempt' : `up to ${job.retries + 1} attempts`}
       </dd>
     </dl>
   );

@@ -16,9 +16,9 @@ export function LoginPage({ then }: { then: () => void }) {
   const [token, setToken] = useState('');
   return (
     <section class="login">
-      <h1>Who are you?</h1>
+      <h1>Authentication required</h1>
       <p>
-        This master asks. <code>moor token create NAME</code> on its host issues a token; it is kept until this tab is closed.
+        Run <code>moor token create NAME</code> on the master host to get a token. The browser stores it until you close this tab.
       </p>
       <form
         onSubmit={(event) => {

@@ -61,7 +61,7 @@ function Page({ parts }: { parts: string[] }) {
 
 function Connection() {
   const { connection } = useView();
-  const words = { connecting: 'connecting', live: 'live', lost: 'connection lost, trying again; what stands here may be old' };
+  const words = { connecting: 'connecting', live: 'live', lost: 'connection lost, reconnecting; data may be out of date' };
   return (
     <p class={`connection ${connection}`} role="status" data-testid="connection">
       {words[connection]}

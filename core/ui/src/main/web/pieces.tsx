@@ -98,7 +98,7 @@ export function Confirmation() {
       <p>{question?.text}</p>
       <div class="row">
         <button type="button" onClick={() => dialog.current?.close()}>
-          Keep it
+          Go back
         </button>
         <button
           type="button"
@@ -132,7 +132,7 @@ export function useDeed(): Deed {
       await deed(forced);
       setOutcome({ text: `${what}: done.`, bad: false });
     } catch (error) {
-      const text = error instanceof Refused ? error.message : 'The master cannot be reached.';
+      const text = error instanceof Refused ? error.message : 'Cannot reach the master.';
       const locked = error instanceof Refused && error.status === 409 && !forced && deed.length > 0;
       setOutcome({ text: `${what}: ${text}`, bad: true, insist: locked ? () => void go(what, deed, true) : undefined });
     }
@@ -150,7 +150,7 @@ export function Outcome({ deed }: { deed: Deed }) {
           {deed.outcome.text}{' '}
           {deed.outcome.insist && (
             <button type="button" onClick={deed.outcome.insist}>
-              End that deployment and do it
+              Override the deployment
             </button>
           )}
         </p>

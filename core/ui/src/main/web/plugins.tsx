@@ -42,7 +42,7 @@ export function PluginsPage({ view }: { view: View }) {
           </tr>
         ))}
       </Table>
-      {view.plugins?.length === 0 && <p class="empty">No plugin yet. &apos;moor plugin install FILE&apos; installs a zip.</p>}
+      {view.plugins?.length === 0 && <p class="empty">No plugins are installed. Install one with “moor plugin install FILE”.</p>}
     </>
   );
 }

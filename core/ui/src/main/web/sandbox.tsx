@@ -134,7 +134,7 @@ function Tail({ place, file }: { place: Place; file: string }) {
         },
         ended: () => {
           if (!complete) {
-            setStatus('cannot be read now; trying again');
+            setStatus('cannot read the file; retrying');
             again();
           }
         },
@@ -144,7 +144,7 @@ function Tail({ place, file }: { place: Place; file: string }) {
       try {
         const head = await request(`${filePath('file', place, file)}&offset=0&length=1`);
         offset = Math.max(0, Number(head.headers.get('x-moor-size') ?? 0) - TAIL_BYTES);
-        if (offset > 0) append(`… the last ${bytes(TAIL_BYTES)}\n`);
+        if (offset > 0) append(`… showing the last ${bytes(TAIL_BYTES)}\n`);
       } catch {
         // The stream below says so, and tries again.
       }

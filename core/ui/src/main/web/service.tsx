@@ -22,7 +22,7 @@ export function ServicePage({ view, id }: { view: View; id: string }) {
       <>
         <h1>{id}</h1>
         <Outcome deed={deed} />
-        <p class="empty">{view.apps ? 'There is no such service (any more).' : (view.appsProblem ?? 'Looking …')}</p>
+        <p class="empty">{view.apps ? 'Service not found.' : (view.appsProblem ?? 'Loading…')}</p>
         <a href="#/services">All services</a>
       </>
     );
@@ -46,7 +46,7 @@ export function ServicePage({ view, id }: { view: View; id: string }) {
       {shown && frameworkId && <Sandbox key={shown.taskId} place={{ frameworkId, ...shown }} />}
       {explanation && explanation.lastExits.length > 0 && (
         <>
-          <h2>Last exits</h2>
+          <h2>Recent exits</h2>
           <ul class="plain">
             {explanation.lastExits.map((exit) => (
               <Exit key={exit.taskId} exit={exit} show={() => setChosen({ taskId: exit.taskId, agentId: exit.agentId })} />
@@ -99,8 +99,8 @@ function Controls({ app, deed }: { app: App; deed: Deed }) {
         onClick={() =>
           confirm({
             title: `Remove ${app.id}?`,
-            text: 'Its tasks are stopped and its definition is forgotten.',
-            yes: 'Remove it',
+            text: 'The service will be deleted and its tasks killed.',
+            yes: 'Remove service',
             then: () => deed.run('Remove', () => actions.remove(app.id)),
           })
         }
@@ -121,17 +121,17 @@ interface TasksProps {
 function Tasks({ app, deed, shown, show }: TasksProps) {
   const now = useNow();
   if (!app.tasks?.length) {
-    return <p class="empty">No task runs.</p>;
+    return <p class="empty">No tasks are running.</p>;
   }
   const kill = (task: AppTask) =>
     confirm({
       title: 'Kill this task?',
-      text: `${task.id} is stopped. The service starts another in its place.`,
-      yes: 'Kill it',
+      text: `${task.id} will be killed. The service will start a replacement.`,
+      yes: 'Kill task',
       then: () => deed.run('Kill', () => actions.kill(app.id, task.id)),
     });
   return (
-    <Table title="Tasks of this service" head={['Task', 'State', 'Health', 'Host', 'Address', 'Started', 'Do']}>
+    <Table title="Tasks of this service" head={['Task', 'State', 'Health', 'Host', 'Address', 'Started', 'Actions']}>
       {app.tasks.map((task) => (
         <tr key={task.id} class={task.id === shown ? 'chosen' : ''}>
           <th scope="row">
@@ -160,7 +160,7 @@ function Tasks({ app, deed, shown, show }: TasksProps) {
 }
 
 function taskHealth(app: App, task: AppTask) {
-  if (!app.healthChecks?.length) return 'no check';
+  if (!app.healthChecks?.length) return 'no health check';
   const results = task.healthCheckResults ?? [];
   if (results.length === 0) return 'unknown';
   return results.every((result) => result.alive) ? <Badge word="healthy" tone="good" /> : <Badge word="unhealthy" tone="bad" />;
@@ -194,7 +194,7 @@ function Definition({ app }: { app: App }) {
       <dd>
         <code>{app.cmd ?? (app.args ?? []).join(' ')}</code>
       </dd>
-      <dt>Each instance</dt>
+      <dt>Per instance</dt>
       <dd>
         {print('cpus', app.cpus)} cpus, {print('mem', app.mem)} memory, {print('disk', app.disk)} disk
       </dd>

@@ -16,7 +16,7 @@ export function serviceState(app: App, explanation: Explanation | undefined): { 
 }
 
 export function health(app: App): string {
-  return app.healthChecks?.length ? `${app.tasksHealthy} of ${app.tasksRunning} healthy` : 'no check';
+  return app.healthChecks?.length ? `${app.tasksHealthy} of ${app.tasksRunning} healthy` : 'no health check';
 }
 
 /** Where a task answers; both parts come from the agent and its offer, and neither can make this another scheme. */
@@ -48,7 +48,7 @@ export function Why({ explanation }: { explanation: Explanation | undefined }) {
   return (
     <div class="why" data-testid="why">
       {explanation.sentences.map((sentence) => (
-        <p key={sentence}>{next ? sentence.replace(/^(The next try is) in [^,]+,/, `$1 ${next},`) : sentence}</p>
+        <p key={sentence}>{next ? sentence.replace(/^(The next attempt is) in [^,]+,/, `$1 ${next},`) : sentence}</p>
       ))}
     </div>
   );
@@ -63,8 +63,8 @@ export function ServicesPage({ view }: { view: View }) {
           Create a service
         </a>
       </div>
-      {view.appsProblem && <p class="note bad">The service framework does not answer: {view.appsProblem}</p>}
-      <Table title="Services" head={['Service', 'State', 'Instances', 'Health', 'Each', 'Address']}>
+      {view.appsProblem && <p class="note bad">The service framework is unavailable: {view.appsProblem}</p>}
+      <Table title="Services" head={['Service', 'State', 'Instances', 'Health', 'Per instance', 'Address']}>
         {(view.apps ?? []).map((app) => (
           <tr key={app.id}>
             <th scope="row">
@@ -89,7 +89,7 @@ export function ServicesPage({ view }: { view: View }) {
       </Table>
       {view.apps?.length === 0 && (
         <p class="empty">
-          Nothing runs yet. <a href="#/create">Create a service</a>, or “moor run examples/web.json”.
+          No services yet. <a href="#/create">Create a service</a>, or run “moor run examples/web.json”.
         </p>
       )}
     </>
@@ -114,7 +114,7 @@ export function CreatePage() {
     try {
       definition = JSON.parse(text);
     } catch (error) {
-      setProblem(`This is not JSON: ${(error as Error).message}`);
+      setProblem(`Invalid JSON: ${(error as Error).message}`);
       return;
     }
     setProblem(undefined);
@@ -127,7 +127,7 @@ export function CreatePage() {
     <>
       <h1>Create a service</h1>
       <form onSubmit={create}>
-        <label for="definition">Its definition, as Marathon's POST /v2/apps takes it</label>
+        <label for="definition">Service definition (JSON for Marathon's POST /v2/apps)</label>
         <textarea
           id="definition"
           rows={20}
@@ -145,7 +145,7 @@ export function CreatePage() {
           <button type="submit" class="primary" disabled={deed.busy}>
             Create
           </button>
-          <a href="#/services">Back to the services</a>
+          <a href="#/services">Back to services</a>
         </div>
       </form>
     </>

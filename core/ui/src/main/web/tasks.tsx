@@ -45,10 +45,10 @@ export function TasksPage({ view }: { view: View }) {
       </Table>
       {tasks.length > ROWS_MAX && (
         <p class="dim">
-          The first {ROWS_MAX} of {tasks.length}.
+          Showing the first {ROWS_MAX} of {tasks.length}.
         </p>
       )}
-      {tasks.length === 0 && <p class="empty">No task runs.</p>}
+      {tasks.length === 0 && <p class="empty">No tasks are running.</p>}
     </>
   );
 }
@@ -74,7 +74,7 @@ export function TaskPage({ view, frameworkId, taskId }: { view: View; frameworkI
           <Sandbox place={{ frameworkId, taskId, agentId: found.agent.id }} />
         </>
       ) : (
-        <p class="empty">This task is on no agent now. Its service shows how it ended.</p>
+        <p class="empty">This task is no longer on an agent. See its service for the exit status.</p>
       )}
       <a href="#/tasks">All tasks</a>
     </>

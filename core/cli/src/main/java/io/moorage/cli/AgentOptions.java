@@ -16,40 +16,40 @@ final class AgentOptions {
     @Option(
             names = "--runtime",
             paramLabel = "KIND",
-            description = "process, docker, or auto: what this host can do (default: ${DEFAULT-VALUE})")
+            description = "task runtime: process, docker, or auto to detect what this host supports (default: ${DEFAULT-VALUE})")
     private RuntimeChoice runtime = RuntimeChoice.auto;
 
     @Option(
             names = "--resources",
             paramLabel = "TEXT",
-            description = "what it has, in place of what it finds, such as 'cpus:4;mem:2048;ports:[31000-32000]'")
+            description = "override the detected resources, such as 'cpus:4;mem:2048;ports:[31000-32000]'")
     private String resources = "";
 
-    @Option(names = "--attributes", paramLabel = "TEXT", description = "what it is like, such as 'rack:r1;zone:z'")
+    @Option(names = "--attributes", paramLabel = "TEXT", description = "agent attributes, such as 'rack:r1;zone:z'")
     private String attributes = "";
 
-    @Option(names = "--ip", paramLabel = "IP", description = "where ports of tasks are reached (default: 127.0.0.1)")
+    @Option(names = "--ip", paramLabel = "IP", description = "IP address at which task ports are reachable (default: 127.0.0.1)")
     private Optional<String> ip = Optional.empty();
 
-    @Option(names = "--hostname", paramLabel = "NAME", description = "its name (default: this host's)")
+    @Option(names = "--hostname", paramLabel = "NAME", description = "hostname that the agent reports (default: this host's name)")
     private Optional<String> hostname = Optional.empty();
 
     @Option(
             names = "--gc-delay",
             paramLabel = "SECONDS",
-            description = "how long sandboxes are kept after their tasks on an empty disk (default: a week)")
+            description = "how long to keep sandboxes of finished tasks; shorter as the disk fills (default: one week)")
     private long gcDelay = SandboxRetention.DEFAULT.delay().toSeconds();
 
     @Option(
             names = "--gc-disk-headroom",
             paramLabel = "PART",
-            description = "the part of the disk that old sandboxes leave free (default: ${DEFAULT-VALUE})")
+            description = "fraction of the disk that sandbox cleanup keeps free (default: ${DEFAULT-VALUE})")
     private double gcDiskHeadroom = SandboxRetention.DEFAULT.diskHeadroom();
 
     @Option(
             names = "--disk-watch-interval",
             paramLabel = "SECONDS",
-            description = "between two looks for old sandboxes (default: ${DEFAULT-VALUE})")
+            description = "interval between checks for expired sandboxes (default: ${DEFAULT-VALUE})")
     private long diskWatchInterval = SandboxRetention.DEFAULT.every().toSeconds();
 
     @Option(
@@ -59,7 +59,8 @@ final class AgentOptions {
             defaultValue = "true",
             fallbackValue = "true",
             description =
-                    "run processes of Mesos' frameworks as the users that they name; only an agent that is root can (default: ${DEFAULT-VALUE})")
+                    "run Mesos framework tasks as the user they specify; requires an agent running as root "
+                    + "(default: ${DEFAULT-VALUE})")
     private boolean switchUser;
 
     @Option(
@@ -68,7 +69,7 @@ final class AgentOptions {
             arity = "0..1",
             fallbackValue = "true",
             description =
-                    "give tasks no more processors than they ask for, also while nobody else wants any (default: ${DEFAULT-VALUE})")
+                    "limit tasks to their requested CPUs, even when the host has idle CPUs (default: ${DEFAULT-VALUE})")
     private boolean capCpus;
 
     AgentFlags flags(
@@ -99,9 +100,9 @@ final class AgentOptions {
                     Duration.ofSeconds(gcDelay), gcDiskHeadroom, Duration.ofSeconds(diskWatchInterval));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "What is said of old sandboxes makes no sense.",
+                    "Invalid sandbox cleanup options.",
                     String.valueOf(malformed.getMessage()),
-                    "Write for example --gc-delay 86400 --gc-disk-headroom 0.2 --disk-watch-interval 60.");
+                    "Example: --gc-delay 86400 --gc-disk-headroom 0.2 --disk-watch-interval 60");
         }
     }
 }

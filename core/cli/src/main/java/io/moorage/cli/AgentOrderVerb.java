@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** Decides something of an agent that needs no more words. */
 abstract class AgentOrderVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "AGENT", description = "its id, the end of it (A1), or its host")
+    @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
     AgentOrderVerb(Surroundings surroundings) {
@@ -31,7 +31,7 @@ abstract class AgentOrderVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    @Command(name = "deactivate", description = "Offer nothing more of an agent; its tasks go on.")
+    @Command(name = "deactivate", description = "Stop offering an agent's resources; its tasks keep running.")
     static final class Deactivate extends AgentOrderVerb {
         Deactivate(Surroundings surroundings) {
             super(surroundings);
@@ -44,11 +44,11 @@ abstract class AgentOrderVerb extends AskingVerb {
 
         @Override
         String done(String id) {
-            return "Agent '%s' is not offered any more. To undo it: moor reactivate %s".formatted(id, id);
+            return "Deactivated agent '%s'. To undo: moor reactivate %s".formatted(id, id);
         }
     }
 
-    @Command(name = "reactivate", description = "Offer an agent again that was deactivated or drained.")
+    @Command(name = "reactivate", description = "Resume offers from a deactivated or drained agent.")
     static final class Reactivate extends AgentOrderVerb {
         Reactivate(Surroundings surroundings) {
             super(surroundings);
@@ -61,15 +61,15 @@ abstract class AgentOrderVerb extends AskingVerb {
 
         @Override
         String done(String id) {
-            return "Agent '%s' is offered again.".formatted(id);
+            return "Reactivated agent '%s'.".formatted(id);
         }
     }
 
     @Command(
             name = "mark-gone",
             description =
-                    "Say that an agent never comes back: its tasks are over, its reservations and volumes forgotten.",
-            footer = {"", "This cannot be undone. An agent that comes all the same ends its tasks and itself."})
+                    "Permanently remove an agent with its tasks, reservations and volumes.",
+            footer = {"", "This cannot be undone. If the agent reconnects, it kills its tasks and exits."})
     static final class MarkGone extends AgentOrderVerb {
         MarkGone(Surroundings surroundings) {
             super(surroundings);
@@ -82,7 +82,7 @@ abstract class AgentOrderVerb extends AskingVerb {
 
         @Override
         String done(String id) {
-            return "Agent '%s' is gone.".formatted(id);
+            return "Marked agent '%s' as gone.".formatted(id);
         }
     }
 }

@@ -20,41 +20,41 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "agent",
-        description = "Be an agent, in the foreground; SIGTERM or Ctrl-C stops it and leaves its tasks running.",
+        description = "Run an agent in the foreground; SIGTERM or Ctrl-C stops it and leaves its tasks running.",
         footer = {
             "",
-            "moor agent join TOKEN    the first time on a host of its own: gets the agent a certificate of the cluster, then",
-            "                         it runs. Later 'moor agent' is enough. 'moor cluster token' prints a token.",
+            "moor agent join TOKEN    on a new host, obtain a cluster certificate and start the agent. After that,",
+            "                         'moor agent' is enough. Get a token with 'moor cluster token'.",
             "",
-            "It understands the flags of mesos-agent, too: see docs/mesos-flags.md."
+            "Also accepts mesos-agent flags; see docs/mesos-flags.md."
         })
 final class AgentVerb extends HostVerb {
     enum Action {
         join
     }
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "join", description = "join a cluster by a token, and run")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "join", description = "join a cluster with a token, then start the agent")
     private Optional<Action> action = Optional.empty();
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TOKEN", description = "from 'moor cluster token'")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TOKEN", description = "join token from 'moor cluster token'")
     private Optional<String> token = Optional.empty();
 
     @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT[,HOST:PORT...]",
-            description = "the masters (default: those it joined)")
+            description = "master addresses (default: those saved when the agent joined)")
     private Optional<String> masters = Optional.empty();
 
     @Option(
             names = "--cluster-secret",
             paramLabel = "FILE",
-            description = "on a host that has it: the agent needs no token")
+            description = "cluster secret file; an agent that has the secret needs no join token")
     private Optional<Path> clusterSecret = Optional.empty();
 
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
-            description = "where it listens (default: ${DEFAULT-VALUE}); port 0 takes a free one")
+            description = "listen address (default: ${DEFAULT-VALUE}); port 0 picks a free port")
     private String http = "127.0.0.1:5051";
 
     @Option(
@@ -63,7 +63,8 @@ final class AgentVerb extends HostVerb {
             arity = "0..1",
             fallbackValue = "true",
             description =
-                    "ask callers at its own port who they are; its masters know (default: if it has a certificate)")
+                    "require authentication on the agent's port, checked by the masters (default: on if the "
+                    + "agent has a certificate)")
     private boolean authenticate;
 
     @Option(
@@ -71,13 +72,13 @@ final class AgentVerb extends HostVerb {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description = "the same; Mesos has two flags for it")
+            description = "same as --authenticate, for Mesos compatibility")
     private boolean authenticateReadwrite;
 
     @Option(
             names = "--master-silence",
             paramLabel = "SECONDS",
-            description = "after which it takes the link for broken and dials anew (default: ${DEFAULT-VALUE})")
+            description = "seconds without a message from the master before reconnecting (default: ${DEFAULT-VALUE})")
     private int masterSilence = 75;
 
     @Mixin
@@ -112,7 +113,7 @@ final class AgentVerb extends HostVerb {
                 seconds("--master-silence", masterSilence),
                 log.open(data(), "agent"));
         answerLine(Json.object().put("port", agent.port()).put("data", data().toString()));
-        say("The agent listens on port %d and dials %s; data in '%s'."
+        say("Agent listening on port %d, connecting to %s; data in '%s'."
                 .formatted(
                         agent.port(),
                         dialled.stream().map(MasterAddress::toString).collect(Collectors.joining(", ")),
@@ -128,16 +129,16 @@ final class AgentVerb extends HostVerb {
                 ? certificate.join(
                         surroundings(),
                         token.orElseThrow(() -> FailedException.usage(
-                                "'moor agent join' was called wrongly.",
-                                "It takes a token; 'moor cluster token' on a master's host prints one.",
+                                "Invalid arguments for 'moor agent join'.",
+                                "A join token is required. Run 'moor cluster token' on a master host to get one.",
                                 "moor agent join TOKEN")))
                 : certificate.masters();
         var all = masters.map(said -> MasterAddress.parseAll(said, "--master")).orElse(joined);
         if (all.isEmpty()) {
             throw FailedException.usage(
-                    "The agent does not know its masters.",
-                    "--master is not given, and the agent in '%s' has not joined a cluster.".formatted(data()),
-                    "Give --master HOST:PORT, or join one: moor agent join TOKEN");
+                    "No master is configured for this agent.",
+                    "--master is not set, and the agent in '%s' has not joined a cluster.".formatted(data()),
+                    "Pass --master HOST:PORT, or join a cluster: moor agent join TOKEN");
         }
         return all;
     }

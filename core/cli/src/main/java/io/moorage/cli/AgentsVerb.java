@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-@Command(name = "agents", description = "List the agents, and whether they are offered to frameworks.")
+@Command(name = "agents", description = "List agents and their status.")
 final class AgentsVerb extends AskingVerb {
     AgentsVerb(Surroundings surroundings) {
         super(surroundings);
@@ -22,7 +22,7 @@ final class AgentsVerb extends AskingVerb {
         answer(all);
         List<JsonNode> agents = Json.elements(all.path("agents"));
         if (agents.isEmpty()) {
-            say("No agent has registered. 'moor agent --master HOST:PORT' starts one.");
+            say("No agents are registered. Start one with 'moor agent --master HOST:PORT'.");
             return ExitCode.OK;
         }
         var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE");
@@ -41,7 +41,7 @@ final class AgentsVerb extends AskingVerb {
 
     private String maintained(JsonNode agent) {
         return agent.has("maintenance")
-                ? ", maintained " + ago(agent.path("maintenance").path("start"))
+                ? ", maintenance " + ago(agent.path("maintenance").path("start"))
                 : "";
     }
 
@@ -55,7 +55,7 @@ final class AgentsVerb extends AskingVerb {
         return agent.path("connected").asBoolean()
                 ? "connected"
                 : agent.path("standing").asText().equals("ADMITTED")
-                        ? "away"
+                        ? "disconnected"
                         : agent.path("standing").asText().toLowerCase(Locale.ROOT);
     }
 }

@@ -11,7 +11,7 @@ abstract class AskingVerb extends Verb {
     @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT",
-            description = "the master to ask; default: MOOR_MASTER, else what 'moor up' started last")
+            description = "master address (default: MOOR_MASTER, or the most recent 'moor up')")
     private Optional<String> master = Optional.empty();
 
     AskingVerb(Surroundings surroundings) {

@@ -10,6 +10,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.service.Cluster;
+import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -40,27 +41,27 @@ final class BatchRun {
         never.ifPresent(why -> json.put("whyNot", why));
         verb.answer(json);
         verb.say("+ %s".formatted(job.id()));
-        verb.say("This runs %d tasks, at most %d at once."
-                .formatted(job.tasks(), job.json().at("/definition/concurrency").asInt()));
-        never.ifPresent(why -> verb.say("It could never be placed: " + why));
+        verb.say("Would run %s, at most %d at a time."
+                .formatted(Words.count(job.tasks(), "task"), job.json().at("/definition/concurrency").asInt()));
+        never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
         return ExitCode.OK;
     }
 
     ExitCode start(JsonNode definition, boolean detach, Duration patience) {
         Answer answer = ask(definition, false);
         var job = new Job(answer.json());
-        verb.say("Created %s: %d tasks.".formatted(job.id(), job.tasks()));
+        verb.say("Created %s: %s.".formatted(job.id(), Words.count(job.tasks(), "task")));
         Optional<String> never = Cluster.read(master).neverFits(answer.json().path("definition"));
         if (never.isPresent()) {
             throw FailedException.refused(
                     "The tasks of '%s' cannot be placed on any agent.".formatted(job.id()),
                     never.get(),
-                    "Cancel it ('moor batch cancel %s'), lower what it asks for and run it again, or add a larger agent."
+                    "Cancel the job ('moor batch cancel %s') and resubmit it with fewer resources, or add a larger agent."
                             .formatted(job.id()));
         }
         if (detach) {
             verb.answer(answer.json());
-            verb.say("'moor batch status %s' says how it does.".formatted(job.id()));
+            verb.say("Check progress with 'moor batch status %s'.".formatted(job.id()));
             return ExitCode.OK;
         }
         return end(verb, new Progress(batches, verb::say).until(job.id(), patience));
@@ -70,30 +71,31 @@ final class BatchRun {
         Answer answer = batches.create(definition, dryRun);
         if (answer.notFound()) {
             throw FailedException.refused(
-                    "The master at %s runs no batch jobs.".formatted(master.address()),
-                    "It has no batch framework: nothing answers on /moorage/v1/batch.",
-                    "'moor plugin list' says which plugins it runs, and 'moor doctor' what is missing.");
+                    "The master at %s cannot run batch jobs.".formatted(master.address()),
+                    "The batch framework is not running: /moorage/v1/batch is unavailable.",
+                    "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
         }
         return answer.orFail(
-                "The master did not take the batch job of '%s'.".formatted(file),
+                "Cannot submit the batch job in '%s'.".formatted(file),
                 answer.conflict()
-                        ? "'moor batch status ID' shows it, 'moor batch retry ID' tries again what failed, 'moor batch cancel ID' removes it."
-                        : "Mend the file and run the same command again.");
+                        ? "Inspect the job with 'moor batch status ID', rerun failed tasks with 'moor batch retry "
+                    + "ID', or remove it with 'moor batch cancel ID'."
+                        : "Fix the file and retry.");
     }
 
     /** Tells how a job ended; a refusal if some of its tasks failed. */
     static ExitCode end(Verb verb, Job job) {
         if (job.failed() > 0) {
             throw FailedException.refused(
-                    "%d of %d tasks of '%s' failed.".formatted(job.failed(), job.tasks(), job.id()),
+                    "%d of %s in '%s' failed.".formatted(job.failed(), Words.count(job.tasks(), "task"), job.id()),
                     job.lastFailures().isEmpty()
-                            ? "'moor batch results %s --failed' says how.".formatted(job.id())
+                            ? "Run 'moor batch results %s --failed' for details.".formatted(job.id())
                             : String.join("\n", job.lastFailures()),
-                    "'moor batch results %s --failed' lists them, 'moor batch logs %s INDEX' shows what one wrote, 'moor batch retry %s' tries them again."
+                    "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
                             .formatted(job.id(), job.id(), job.id()));
         }
         verb.answer(job.json());
-        verb.say("%s ended: all %d tasks succeeded.".formatted(job.id(), job.tasks()));
+        verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.tasks(), "task")));
         return ExitCode.OK;
     }
 }

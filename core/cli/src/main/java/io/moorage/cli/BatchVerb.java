@@ -8,6 +8,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +18,15 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "batch",
-        description = "Show and steer batch jobs; 'moor run FILE' starts one.",
+        description = "Manage batch jobs; submit one with 'moor run FILE'.",
         footer = {
             "",
-            "list                    all jobs and how far they are",
-            "status ID               how far one is, how long it may take, why it waits, what failed last",
-            "results ID              how each task ended; --failed only those that failed",
-            "retry ID                tries again what failed; --indices RANGE those that have ended in a range",
-            "logs ID INDEX           stdout of one task, while its agent keeps it; --stderr",
-            "cancel ID               ends what runs and forgets the job"
+            "list                    list all jobs and their progress",
+            "status ID               show progress, time remaining, reasons for waiting and recent failures",
+            "results ID              show each task's result; --failed shows only failures",
+            "retry ID                rerun failed tasks, or the finished tasks in --indices RANGE",
+            "logs ID INDEX           print a task's stdout (or --stderr) while its sandbox exists",
+            "cancel ID               kill running tasks and delete the job"
         })
 final class BatchVerb extends AskingVerb {
     enum Action {
@@ -40,13 +41,13 @@ final class BatchVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "a job")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "job name")
     private Optional<String> id = Optional.empty();
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "INDEX", description = "a task of it")
+    @Parameters(index = "2", arity = "0..1", paramLabel = "INDEX", description = "task index")
     private Optional<Integer> index = Optional.empty();
 
-    @Option(names = "--failed", description = "only what failed; of retry the default")
+    @Option(names = "--failed", description = "only failed tasks (the default for retry)")
     private boolean failed;
 
     @Option(
@@ -55,7 +56,7 @@ final class BatchVerb extends AskingVerb {
             description = "which tasks to retry, such as 7, 0-99 or 10-100:5")
     private Optional<String> indices = Optional.empty();
 
-    @Option(names = "--stderr", description = "stderr in place of stdout")
+    @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
     BatchVerb(Surroundings surroundings) {
@@ -81,13 +82,13 @@ final class BatchVerb extends AskingVerb {
         var array = json.putArray("jobs");
         jobs.forEach(job -> array.add(job.json()));
         answer(json);
-        say((Object) (jobs.isEmpty() ? "There is no batch job. 'moor run FILE' starts one.\n" : table(jobs)));
+        say((Object) (jobs.isEmpty() ? "No batch jobs. Submit one with 'moor run FILE'.\n" : table(jobs)));
         return ExitCode.OK;
     }
 
     /** Also what {@code ps} shows. */
     static Table table(List<Job> jobs) {
-        var table = new Table("BATCH", "STATE", "ENDED", "FAILED", "UNDER WAY", "LEFT");
+        var table = new Table("BATCH", "STATE", "DONE", "FAILED", "ACTIVE", "LEFT");
         jobs.forEach(job -> table.row(
                 job.id(),
                 job.state(),
@@ -107,7 +108,7 @@ final class BatchVerb extends AskingVerb {
     private ExitCode results(Batches batches) {
         batches.results(id(), failed ? Optional.of("failed") : Optional.empty(), page -> {
             page.forEach(this::answerLine);
-            var table = new Table("INDEX", "STATE", "EXIT", "TRIES", "TASK", "AGENT");
+            var table = new Table("INDEX", "STATE", "EXIT", "ATTEMPTS", "TASK", "AGENT");
             page.forEach(result -> table.row(
                     result.path("index").asText(),
                     result.path("state").asText(),
@@ -132,23 +133,23 @@ final class BatchVerb extends AskingVerb {
     private ExitCode retry(Batches batches) {
         if (failed && indices.isPresent()) {
             throw FailedException.usage(
-                    "'moor batch retry' was called wrongly.",
-                    "--failed and --indices say different things.",
-                    "Give one of them.");
+                    "Invalid arguments for 'moor batch retry'.",
+                    "--failed and --indices are mutually exclusive.",
+                    "Pass only one of them.");
         }
         var which = Json.object();
         indices.ifPresentOrElse(range -> which.put("indices", range), () -> which.put("failed", true));
         int retried = batches.retry(id(), which);
         answer(Json.object().put("id", id()).put("retried", retried));
-        say(retried == 0 ? "There was nothing to retry." : "%d tasks of %s are tried again.".formatted(retried, id()));
+        say(retried == 0 ? "No tasks to retry." : "Retrying %s of %s.".formatted(Words.count(retried, "task"), id()));
         return ExitCode.OK;
     }
 
     private ExitCode logs(Batches batches) {
         int wanted = index.orElseThrow(() -> FailedException.usage(
-                "'moor batch logs' needs an index.",
-                "A job has many tasks.",
-                "'moor batch results %s' lists them.".formatted(id())));
+                "'moor batch logs' requires a task index.",
+                "Logs are shown for one task at a time.",
+                "List the tasks with 'moor batch results %s'.".formatted(id())));
         JsonNode result = batches.result(id(), wanted);
         var agent = result.has("agentId") ? Optional.of(result.path("agentId").asText()) : Optional.<String>empty();
         var sandbox = new Sandbox(
@@ -157,23 +158,23 @@ final class BatchVerb extends AskingVerb {
             sandbox.copy(stderr ? "stderr" : "stdout", surroundings().out());
         } catch (IOException over) {
             throw FailedException.refused(
-                    "The log of '%s' broke off.".formatted(sandbox.taskId()),
+                    "The log stream of '%s' was interrupted.".formatted(sandbox.taskId()),
                     String.valueOf(over.getMessage()),
-                    "Run the same command again.");
+                    "Retry the command.");
         }
         return ExitCode.OK;
     }
 
     private ExitCode cancel(Batches batches) {
         answer(batches.remove(id()));
-        say("%s is cancelled: what runs of it is ended, and it is forgotten then.".formatted(id()));
+        say("Cancelled %s. The job will be deleted once its tasks have been killed.".formatted(id()));
         return ExitCode.OK;
     }
 
     private String id() {
         return id.orElseThrow(() -> FailedException.usage(
-                "'moor batch %s' needs a job.".formatted(action),
-                "It is about one job.",
-                "'moor batch list' lists them."));
+                "'moor batch %s' requires a job ID.".formatted(action),
+                "No job was specified.",
+                "List the jobs with 'moor batch list'."));
     }
 }

@@ -8,25 +8,26 @@ import io.moorage.cli.service.App;
 import io.moorage.cli.service.Following;
 import io.moorage.cli.service.Lookup;
 import io.moorage.cli.service.Services;
+import io.moorage.cli.text.Words;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Changes an app, and follows it until it is as it is wanted. */
 abstract class ChangingVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "ID", description = "an app")
+    @Parameters(index = "0", paramLabel = "ID", description = "app ID")
     private String id = "";
 
-    @Option(names = "--detach", description = "do not wait until it is done")
+    @Option(names = "--detach", description = "do not wait for the deployment to finish")
     private boolean detach;
 
-    @Option(names = "--force", description = "end a deployment of it that is under way")
+    @Option(names = "--force", description = "override a deployment in progress")
     private boolean force;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "give up waiting when nothing has happened for so long (default: ${DEFAULT-VALUE})")
+            description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 60;
 
     ChangingVerb(Surroundings surroundings) {
@@ -47,18 +48,18 @@ abstract class ChangingVerb extends AskingVerb {
         try (var following = Following.of(master, before.id(), this::say)) {
             Answer answer = change(services, before, force);
             answer.orFail(
-                    "The master did not %s '%s'.".formatted(verb(), before.id()),
+                    "Cannot %s '%s'.".formatted(verb(), before.id()),
                     answer.conflict()
-                            ? "Wait for the deployment ('moor describe %s'), or end it with --force."
+                            ? "Wait for the current deployment ('moor describe %s'), or override it with --force."
                                     .formatted(before.id())
-                            : "'moor describe %s' shows the app.".formatted(before.id()));
+                            : "Inspect the app with 'moor describe %s'.".formatted(before.id()));
             say(done(before));
             App after = detach
                     ? services.app(before.id()).orElse(before)
                     : following.until(before.id(), Duration.ofSeconds(timeoutSeconds));
             answer(after.json());
             if (!detach) {
-                say("%s runs: %d of %d instances.".formatted(after.id(), after.running(), after.instances()));
+                say("%s is running: %d of %s.".formatted(after.id(), after.running(), Words.count(after.instances(), "instance")));
             }
         }
         return ExitCode.OK;

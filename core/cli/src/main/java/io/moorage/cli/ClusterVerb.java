@@ -20,14 +20,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "cluster",
-        description = "Make one cluster of several hosts: its secret, and tokens by which hosts join.",
+        description = "Set up a multi-host cluster: create its secret and join tokens.",
         footer = {
             "",
-            "init                       makes the secret, once; each master is given the file by --cluster-secret",
-            "token --master HOST:PORT   prints a token for 'moor agent join' on another host",
-            "authority                  prints the certificate that others trust: for browsers and curl --cacert",
+            "init                       create the cluster secret; pass the file to each master with --cluster-secret",
+            "token --master HOST:PORT   print a token for 'moor agent join' on another host",
+            "authority                  print the CA certificate, for browsers and curl --cacert",
             "",
-            "All three run on a host that has the secret; no master has to run."
+            "Run these on a host that holds the secret. They do not need a running master."
         })
 final class ClusterVerb extends Verb {
     private static final Duration TTL_DEFAULT = Duration.ofHours(1);
@@ -44,25 +44,25 @@ final class ClusterVerb extends Verb {
     @Option(
             names = "--cluster-secret",
             paramLabel = "FILE",
-            description = "where the secret is, or is to be (default: ~/.moor/cluster.secret)")
+            description = "path of the cluster secret (default: ~/.moor/cluster.secret)")
     private Optional<Path> file = Optional.empty();
 
     @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT[,HOST:PORT...]",
-            description = "of token: where the other host reaches the masters")
+            description = "for token: master addresses, as seen from the joining host")
     private Optional<String> masters = Optional.empty();
 
     @Option(
             names = "--uses",
             paramLabel = "N",
-            description = "of token: how many agents may join with it (default: ${DEFAULT-VALUE})")
+            description = "for token: number of agents that can join with it (default: ${DEFAULT-VALUE})")
     private int uses = 1;
 
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "of token: how long it is valid, as 30m or 12h (default: 1h; at most 7d)")
+            description = "for token: lifetime, such as 30m or 12h (default: 1h; at most 7d)")
     private Optional<String> ttl = Optional.empty();
 
     ClusterVerb(Surroundings surroundings) {
@@ -93,11 +93,11 @@ final class ClusterVerb extends Verb {
                     .put("fingerprint", Certificates.fingerprint(authority.certificate())));
         } catch (IOException refused) {
             throw FailedException.refused(
-                    "No cluster secret was made.",
+                    "Cannot create the cluster secret.",
                     String.valueOf(refused.getMessage()),
-                    "Name another file by --cluster-secret FILE if this is to be another cluster.");
+                    "To create a separate cluster, choose another file with --cluster-secret FILE.");
         }
-        say("The secret of the cluster is in '%s'. Whoever reads it may do anything there.".formatted(secretFile()));
+        say("Wrote the cluster secret to '%s'. Anyone who can read it has full access to the cluster.".formatted(secretFile()));
         say("On this host:      moor master --http ADDRESS:5050 --cluster-secret %s".formatted(secretFile()));
         say("Then:              moor cluster token --master ADDRESS:5050");
         say("On another host:   moor agent join TOKEN");
@@ -109,24 +109,24 @@ final class ClusterVerb extends Verb {
             return ClusterSecret.read(secretFile());
         } catch (IOException unusable) {
             throw FailedException.refused(
-                    "The cluster's secret cannot be used.",
+                    "Cannot load the cluster secret.",
                     String.valueOf(unusable.getMessage()),
-                    "Run this on a master's host, and name its file by --cluster-secret FILE.");
+                    "Run this on a master host and pass the secret with --cluster-secret FILE.");
         }
     }
 
     private ExitCode token() {
         var named = masters.orElseThrow(() -> FailedException.usage(
-                "'moor cluster token' was called wrongly.",
-                "The token tells the other host where the masters are.",
+                "Invalid arguments for 'moor cluster token'.",
+                "--master is required because the token contains the master addresses.",
                 "moor cluster token --master HOST:PORT"));
         var life = ttl.map(Ttl::parse).orElse(TTL_DEFAULT);
         if (uses < 1 || uses > JoinToken.USES_MAX || life.compareTo(JoinToken.LIFE_MAX) > 0) {
             throw FailedException.usage(
-                    "A token cannot be so good.",
-                    "One lets 1 to %d agents join, within %d days at most."
+                    "--uses or --ttl is out of range.",
+                    "A token admits 1 to %d agents and is valid for at most %d days."
                             .formatted(JoinToken.USES_MAX, JoinToken.LIFE_MAX.toDays()),
-                    "Give less, and make another when it is needed.");
+                    "Use values within these limits, and create more tokens as needed.");
         }
         var secret = secret();
         var addresses = MasterAddress.parseAll(named, "--master").stream()

@@ -20,12 +20,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "describe",
-        description = "Show one app, job or task: state, instances, how the last ones ended and why, the next try.")
+        description = "Show the details of an app, job or task: state, instances, recent exits and the next retry.")
 final class DescribeVerb extends AskingVerb {
     private static final int EXITS_SHOWN_MAX = 5;
     private static final int LOG_LINES_SHOWN_MAX = 10;
 
-    @Parameters(paramLabel = "ID", description = "an app, a job, a batch job or a task")
+    @Parameters(paramLabel = "ID", description = "ID of an app, cron job, batch job or task")
     private String id = "";
 
     DescribeVerb(Surroundings surroundings) {
@@ -67,19 +67,19 @@ final class DescribeVerb extends AskingVerb {
         json.put("state", app.state());
         stderr.forEach(json.putArray("lastErrorLines")::add);
         answer(json);
-        say("%s: %s, %d of %d run%s"
+        say("%s: %s, %d of %d running%s"
                 .formatted(
                         app.id(),
                         app.state(),
                         app.running(),
                         app.instances(),
                         app.checked() ? ", %d healthy".formatted(app.healthy()) : ""));
-        say("  runs        " + command(app));
-        say("  each takes  %s cpus, %s".formatted(Words.number(app.cpus()), Words.mebibytes(app.memMib())));
+        say("  command     " + command(app));
+        say("  resources   %s cpus, %s per instance".formatted(Words.number(app.cpus()), Words.mebibytes(app.memMib())));
         say("  changed     %s; instances replaced %s"
                 .formatted(Words.relative(app.version(), now()), Words.relative(app.configVersion(), now())));
-        app.explanation().sentences().stream().skip(1).forEach(sentence -> say("  why         " + sentence));
-        app.explanation().nextTryAt().ifPresent(at -> say("  next try    " + Words.relative(at, now())));
+        app.explanation().sentences().stream().skip(1).forEach(sentence -> say("  reason      " + sentence));
+        app.explanation().nextTryAt().ifPresent(at -> say("  next retry  " + Words.relative(at, now())));
         tasks(app.tasks());
         exits(exits, stderr);
     }
@@ -106,7 +106,7 @@ final class DescribeVerb extends AskingVerb {
         if (exits.isEmpty()) {
             return;
         }
-        var table = new Table("ENDED", "TASK", "HOW", "HOST", "MESSAGE");
+        var table = new Table("EXITED", "TASK", "RESULT", "HOST", "MESSAGE");
         exits.stream()
                 .limit(EXITS_SHOWN_MAX)
                 .forEach(exit -> table.row(
@@ -119,7 +119,7 @@ final class DescribeVerb extends AskingVerb {
         say((Object) table);
         if (!stderr.isEmpty()) {
             say("");
-            say("Last lines of stderr of %s:"
+            say("Last lines of stderr from %s:"
                     .formatted(Task.name(exits.getFirst().taskId())));
             stderr.forEach(line -> say("  " + line));
         }
@@ -134,7 +134,7 @@ final class DescribeVerb extends AskingVerb {
         say("%s: %s%s".formatted(task.name(), task.state(), "-".equals(task.health()) ? "" : ", " + task.health()));
         say("  id          " + task.id());
         say("  app         " + task.appId());
-        say("  on          " + task.host() + (task.ports().isEmpty() ? "" : ", port " + task.ports()));
+        say("  host        " + task.host() + (task.ports().isEmpty() ? "" : ", port " + task.ports()));
         say("  placed      " + ago(task.json().path("stagedAt")));
         say("  started     " + ago(task.json().path("startedAt")));
         errorLines(stderr);
@@ -150,7 +150,7 @@ final class DescribeVerb extends AskingVerb {
         answer(json);
         say("%s: %s".formatted(task.id(), task.state()));
         say("  framework   " + task.framework());
-        say("  on          agent " + task.agentId());
+        say("  agent       " + task.agentId());
         errorLines(stderr);
     }
 

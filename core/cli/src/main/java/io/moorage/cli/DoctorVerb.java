@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-@Command(name = "doctor", description = "Look for what is wrong, from here to the agents; 0 if nothing is.")
+@Command(name = "doctor", description = "Check the client, masters and agents for problems; exits with 0 if there are none.")
 final class DoctorVerb extends AskingVerb {
     private static final long DATA_FREE_BYTES_MIN = 1L << 30;
 
@@ -54,11 +54,11 @@ final class DoctorVerb extends AskingVerb {
     }
 
     private void examine(MasterClient master) {
-        master.get("/health").orFail("The master at %s is not well.".formatted(master.address()), "Look at its log.");
-        good("master", "answers at %s.".formatted(master.address().url()));
+        master.get("/health").orFail("The master at %s is unhealthy.".formatted(master.address()), "Check the master's log.");
+        good("master", "reachable at %s.".formatted(master.address().url()));
         Answer ready = master.get("/moorage/v1/ready");
         if (ready.ok()) {
-            good("ready", "a leader is known, the registry is replayed, the plugins run.");
+            good("ready", "leader elected, registry recovered, plugins running.");
         } else {
             bad("ready", missing(ready));
         }
@@ -90,8 +90,8 @@ final class DoctorVerb extends AskingVerb {
                                         grid.path("lagMillis").asLong(),
                                         Words.count(grid.path("members").asLong() - 1, "follower")));
             case "FAILED" ->
-                bad("grid", grid.path("reason").asText() + " The master goes on without it and tries again.");
-            case "OFF" -> good("grid", "none; event streams resume from memory alone.");
+                bad("grid", grid.path("reason").asText() + " The master continues without the grid and will retry.");
+            case "OFF" -> good("grid", "disabled; event streams resume from memory only.");
             default -> good("grid", "starting.");
         }
     }
@@ -104,10 +104,10 @@ final class DoctorVerb extends AskingVerb {
         if (!silent.isEmpty()) {
             bad(
                     "masters",
-                    "%d of %d do not answer the one that leads: %s. Without a majority nothing is decided."
+                    "%d of %d not responding to the leader: %s. The cluster needs a majority to make changes."
                             .formatted(silent.size(), masters.size(), String.join(", ", silent)));
         } else if (masters.size() > 1) {
-            good("masters", "%d, and all answer.".formatted(masters.size()));
+            good("masters", "all %d responding.".formatted(masters.size()));
         }
     }
 
@@ -117,7 +117,7 @@ final class DoctorVerb extends AskingVerb {
 
     private void agents(List<JsonNode> agents) {
         if (agents.isEmpty()) {
-            bad("agents", "none is registered, so nothing can run. 'moor agent --master HOST:PORT' starts one.");
+            bad("agents", "none registered, so no tasks can run. Start one with 'moor agent --master HOST:PORT'.");
             return;
         }
         long gone = agents.stream()
@@ -125,7 +125,7 @@ final class DoctorVerb extends AskingVerb {
                         agent.has("connected") && !agent.path("connected").asBoolean())
                 .count();
         if (gone > 0) {
-            bad("agents", "%d of %d are not connected.".formatted(gone, agents.size()));
+            bad("agents", "%d of %d disconnected.".formatted(gone, agents.size()));
         } else {
             good("agents", Words.count(agents.size(), "agent") + " connected.");
         }
@@ -144,10 +144,10 @@ final class DoctorVerb extends AskingVerb {
             if (free > 0 && free < DATA_FREE_BYTES_MIN) {
                 bad(
                         "disk",
-                        "only %s free below '%s'; the registry stops taking decisions when it is full."
+                        "only %s free in '%s'; the registry rejects writes when the disk is full."
                                 .formatted(Words.mebibytes(free >> 20), current.data()));
             } else if (free > 0) {
-                good("disk", "%s free below '%s'.".formatted(Words.mebibytes(free >> 20), current.data()));
+                good("disk", "%s free in '%s'.".formatted(Words.mebibytes(free >> 20), current.data()));
             }
         });
     }

@@ -11,8 +11,8 @@ final class DomainOption {
             names = "--domain",
             paramLabel = "REGION/ZONE",
             description =
-                    "where this host is: agents in another region than their master are offered only to frameworks that know"
-                            + " of regions; an agent may have one only where its master has")
+                    "fault domain of this host; agents outside the master's region are offered only to "
+                    + "region-aware frameworks, and an agent can have a domain only if its master has one")
     private String domain = "";
 
     Optional<FaultDomain> domain() {
@@ -20,9 +20,9 @@ final class DomainOption {
             return FaultDomain.parse(domain);
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "--domain '%s' makes no sense.".formatted(domain),
+                    "Invalid value for --domain: '%s'.".formatted(domain),
                     String.valueOf(malformed.getMessage()),
-                    "Give both parts, or leave the flag out.");
+                    "Specify both region and zone, or omit the flag.");
         }
     }
 }

@@ -12,15 +12,15 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "down", description = "End what 'moor up' started, its tasks too.")
+@Command(name = "down", description = "Stop the cluster started by 'moor up' and kill its tasks.")
 final class DownVerb extends Verb {
-    @Option(names = "--data", paramLabel = "DIR", description = "the data of that up (default: of the last one)")
+    @Option(names = "--data", paramLabel = "DIR", description = "data directory of the cluster (default: that of the most recent 'moor up')")
     private Optional<Path> data = Optional.empty();
 
-    @Option(names = "--keep-tasks", description = "let its tasks go on; the next 'moor up' adopts them")
+    @Option(names = "--keep-tasks", description = "leave tasks running; the next 'moor up' recovers them")
     private boolean keepTasks;
 
-    @Option(names = "--purge", description = "remove the data as well: apps, their history, logs of tasks")
+    @Option(names = "--purge", description = "also delete the data: apps, history and task logs")
     private boolean purge;
 
     DownVerb(Surroundings surroundings) {
@@ -31,9 +31,9 @@ final class DownVerb extends Verb {
     ExitCode run() throws InterruptedException {
         if (keepTasks && purge) {
             throw FailedException.usage(
-                    "--keep-tasks and --purge exclude each other.",
-                    "Tasks whose data is gone could never be adopted again.",
-                    "Give one of them.");
+                    "--keep-tasks and --purge are mutually exclusive.",
+                    "Tasks cannot be recovered once their data is deleted.",
+                    "Pass only one of them.");
         }
         Optional<CurrentMaster> current = CurrentMaster.read(surroundings());
         Path folder = data.or(() -> current.map(CurrentMaster::data))
@@ -50,13 +50,13 @@ final class DownVerb extends Verb {
                 .put("tasksKept", report.tasksKept())
                 .put("purged", purge));
         say(report.pid()
-                .map(pid -> "Stopped process %d%s.".formatted(pid, report.forced() ? ", which had to be forced" : ""))
-                .orElse("Nothing ran on '%s'.".formatted(folder)));
+                .map(pid -> "Stopped process %d%s.".formatted(pid, report.forced() ? " (forced)" : ""))
+                .orElse("No cluster is running in '%s'.".formatted(folder)));
         if (report.tasksEnded() > 0) {
-            say("Ended %s.".formatted(Words.count(report.tasksEnded(), "task")));
+            say("Killed %s.".formatted(Words.count(report.tasksEnded(), "task")));
         }
         if (report.tasksKept() > 0) {
-            say("%s go on; 'moor up --data %s' adopts them."
+            say("Left %s running. To recover: moor up --data %s"
                     .formatted(Words.count(report.tasksKept(), "task"), folder));
         }
         if (purge) {

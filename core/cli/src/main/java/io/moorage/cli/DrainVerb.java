@@ -16,30 +16,30 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "drain",
-        description = "End the tasks of an agent, offer nothing more of it, and wait until nothing of it runs.",
-        footer = {"", "'moor reactivate AGENT' has a drained agent offered again."})
+        description = "Stop offering an agent's resources, kill its tasks and wait for them to exit.",
+        footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
 final class DrainVerb extends AskingVerb {
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
-    @Parameters(index = "0", paramLabel = "AGENT", description = "its id, the end of it (A1), or its host")
+    @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
     @Option(
             names = "--grace",
             paramLabel = "TIME",
-            description = "no task is given longer to end, such as 30s, 5m or 1h; else each has the time it asked for")
+            description = "maximum kill grace period, such as 30s, 5m or 1h (default: each task's own)")
     private Optional<String> grace = Optional.empty();
 
-    @Option(names = "--mark-gone", description = "it never comes back: mark it gone once nothing of it runs")
+    @Option(names = "--mark-gone", description = "permanently mark the agent as gone once it is drained")
     private boolean markGone;
 
-    @Option(names = "--detach", description = "do not wait until nothing of it runs")
+    @Option(names = "--detach", description = "do not wait for the drain to finish")
     private boolean detach;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "wait no longer; it drains on (default: ${DEFAULT-VALUE})")
+            description = "maximum time to wait; draining continues afterwards (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 600;
 
     DrainVerb(Surroundings surroundings) {
@@ -58,15 +58,15 @@ final class DrainVerb extends AskingVerb {
         say(
                 over(after)
                         ? "Agent '%s' is %s.".formatted(id, markGone ? "drained and gone" : "drained")
-                        : "Agent '%s' drains.".formatted(id));
+                        : "Agent '%s' is draining.".formatted(id));
         return ExitCode.OK;
     }
 
     private static Duration parsed(String text) {
         return Words.parsedDuration(text)
                 .orElseThrow(() -> FailedException.usage(
-                        "--grace '%s' makes no sense.".formatted(text),
-                        "It is a number with its unit: s, m or h.",
+                        "Invalid value for --grace: '%s'.".formatted(text),
+                        "Expected a number followed by s, m or h.",
                         "moor drain AGENT --grace 5m"));
     }
 
@@ -79,16 +79,16 @@ final class DrainVerb extends AskingVerb {
             }
             int tasks = now.path("tasks").asInt();
             if (tasks != before) {
-                say("Agent '%s' drains: %s left.".formatted(id, Words.count(tasks, "task")));
+                say("Draining agent '%s': %s left.".formatted(id, Words.count(tasks, "task")));
                 before = tasks;
             }
             if (now().isAfter(until)) {
                 throw FailedException.refused(
-                        "Agent '%s' is not drained.".formatted(id),
-                        "After %d s %s left of it%s."
+                        "Timed out waiting for agent '%s' to drain.".formatted(id),
+                        "After %d s, %s still on the agent%s."
                                 .formatted(
                                         timeoutSeconds, tasks == 1 ? "1 task is" : tasks + " tasks are", waitsFor(now)),
-                        "It drains on; 'moor agents' shows how far it is, and a shorter --grace hurries it.");
+                        "Draining continues. Check progress with 'moor agents', or use a shorter --grace.");
             }
             Thread.sleep(LOOK_EVERY);
         }
@@ -97,8 +97,8 @@ final class DrainVerb extends AskingVerb {
     private static String waitsFor(JsonNode agent) {
         var whom = agent.path("drain").path("waitsFor").asText();
         return !agent.path("connected").asBoolean()
-                ? ", and it is away"
-                : whom.isEmpty() ? "" : ". It waits for " + whom;
+                ? ", which is disconnected"
+                : whom.isEmpty() ? "" : ". Waiting for " + whom;
     }
 
     private static boolean over(JsonNode agent) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "events", description = "Show what happens, one line an event.")
+@Command(name = "events", description = "Show cluster events, one per line.")
 final class EventsVerb extends AskingVerb {
     /** Without -f: what the master replays comes at once; a pause is its end. */
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -24,7 +24,7 @@ final class EventsVerb extends AskingVerb {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "go on as more happens")
+            description = "stream new events")
     private boolean follow;
 
     EventsVerb(Surroundings surroundings) {

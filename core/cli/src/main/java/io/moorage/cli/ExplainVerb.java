@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description =
-                "Say why something waits: which rule said no to which agent, with amounts, and what would have to change.")
+                "Explain why work is waiting: which rule rejected which agent, and what would have to change.")
 final class ExplainVerb extends AskingVerb {
     private static final String SERVICE = "service";
     private static final String FRAMEWORK = "framework";
@@ -33,10 +33,10 @@ final class ExplainVerb extends AskingVerb {
 
     @Parameters(
             paramLabel = "ID",
-            description = "an app, a task of it, a job, a batch job, a framework's id or name, or a role")
+            description = "an app or one of its tasks, a cron job, a batch job, a framework ID or name, or a role")
     private String id = "";
 
-    @Option(names = "--agent", paramLabel = "AGENT", description = "only this agent's answer, by its id")
+    @Option(names = "--agent", paramLabel = "AGENT", description = "only show the result for this agent ID")
     private Optional<String> agent = Optional.empty();
 
     ExplainVerb(Surroundings surroundings) {
@@ -46,7 +46,7 @@ final class ExplainVerb extends AskingVerb {
     @Option(
             names = "--of",
             paramLabel = "KIND",
-            description = "what the ID names: 'framework', 'role', or the plugin that runs it, such as cron")
+            description = "type of the ID: 'framework', 'role', or the plugin that owns it, such as cron")
     private Optional<String> kind = Optional.empty();
 
     @Override
@@ -66,10 +66,10 @@ final class ExplainVerb extends AskingVerb {
         var explained = role.or(() -> offering.framework(frameworks.getFirst(), agent));
         if (explained.isEmpty()) {
             throw FailedException.refused(
-                    "There is nothing to say of '%s'.".formatted(id),
-                    "Its scheduler has not subscribed since this master began to lead, or agent '%s' is not registered."
+                    "No explanation is available for '%s'.".formatted(id),
+                    "Its scheduler has not subscribed since this master became leader, or agent '%s' is not registered."
                             .formatted(agent.orElse("")),
-                    "'moor plugin list' says which run, 'moor doctor' what is missing.");
+                    "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
         }
         answer(Json.object().put("id", id).set("offers", explained.get().json()));
         explained.get().lines().forEach(this::say);
@@ -82,21 +82,21 @@ final class ExplainVerb extends AskingVerb {
 
     private void requireOne(List<WaitingWork> works, List<String> frameworks, Optional<OfferExplanation> role) {
         var meant = new ArrayList<String>();
-        works.forEach(work -> meant.add("%s of plugin %s".formatted(id, work.plugin())));
+        works.forEach(work -> meant.add("%s (plugin %s)".formatted(id, work.plugin())));
         frameworks.forEach(framework -> meant.add("framework " + framework));
         role.ifPresent(explained -> meant.add("role " + id));
         if (meant.size() > 1) {
             throw FailedException.refused(
-                    "'%s' may mean %d things.".formatted(id, meant.size()),
+                    "'%s' is ambiguous: %d matches.".formatted(id, meant.size()),
                     String.join("\n", meant),
-                    "Say which with --of: framework, role, or the plugin's name.");
+                    "Choose one with --of: framework, role, or the plugin name.");
         }
     }
 
     private ExitCode work(Offering offering, WaitingWork work) {
         var json = Json.object().put("id", id);
         json.set("work", work.json());
-        say("%s of plugin %s: %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
+        say("%s (plugin %s): %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
         work.sentences().forEach(sentence -> say("  " + sentence));
         work.deciders().forEach(line -> say("  " + line));
         if (work.waiting() > 0) {
@@ -118,7 +118,7 @@ final class ExplainVerb extends AskingVerb {
         if (app.explanation().waiting() > 0) {
             Cluster.read(master).neverFits(app.json()).ifPresent(never -> {
                 json.put("neverFits", never);
-                say("  It can never be placed as things are: " + never);
+                say("  Cannot be placed in the current cluster: " + never);
             });
             works.forEach(work -> {
                 json.set("work", work.json());

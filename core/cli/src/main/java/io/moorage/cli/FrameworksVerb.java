@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "frameworks",
-        description = "List the frameworks, with what each holds and what it was offered and has not answered.")
+        description = "List frameworks with their allocated resources and outstanding offers.")
 final class FrameworksVerb extends AskingVerb {
     FrameworksVerb(Surroundings surroundings) {
         super(surroundings);
@@ -23,14 +23,14 @@ final class FrameworksVerb extends AskingVerb {
     @Override
     ExitCode run() {
         Answer state =
-                master().get("/moorage/v1/state").orFail("Cannot list the frameworks.", "'moor doctor' says more.");
+                master().get("/moorage/v1/state").orFail("Cannot list the frameworks.", "Run 'moor doctor' to diagnose the problem.");
         JsonNode frameworks = state.json().path("frameworks");
         answer(Json.object().set("frameworks", frameworks));
         var table = new Table(
                 "NAME", "STATE", "ROLES", "TASKS", "CPUS", "MEM", "OFFERS", "CPUS OFFERED", "MEM OFFERED", "OLDEST");
         Json.elements(frameworks).forEach(framework -> row(table, framework));
         if (table.isEmpty()) {
-            say("No framework has subscribed.");
+            say("No frameworks are subscribed.");
         } else {
             say((Object) table);
         }
@@ -41,7 +41,7 @@ final class FrameworksVerb extends AskingVerb {
         List<JsonNode> roles = Json.elements(framework.path("roles"));
         table.row(
                 framework.path("name").asText(),
-                framework.path("connected").asBoolean() ? "connected" : "away",
+                framework.path("connected").asBoolean() ? "connected" : "disconnected",
                 roles.stream().map(JsonNode::asText).collect(Collectors.joining(",")),
                 framework.path("tasks").asText(),
                 amount(framework.path("used"), "cpus"),

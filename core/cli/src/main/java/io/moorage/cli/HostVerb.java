@@ -13,18 +13,18 @@ abstract class HostVerb extends Verb {
     /** A day; whoever wants more has mistaken the unit. */
     private static final int SECONDS_MAX = 86_400;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "where it keeps what it knows (default: ~/.moor/data)")
+    @Option(names = "--data", paramLabel = "DIR", description = "data directory (default: ~/.moor/data)")
     private Optional<Path> data = Optional.empty();
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "these flags as a properties file: http=127.0.0.1:5050")
+            description = "read flags from a properties file, with lines such as http=127.0.0.1:5050")
     private Optional<Path> config = Optional.empty();
 
     @Option(
             names = "--insecure-listen",
-            description = "allow to listen beyond loopback, where nobody is asked who they are")
+            description = "allow non-loopback addresses without authentication")
     private boolean insecureListen;
 
     HostVerb(Surroundings surroundings) {
@@ -48,9 +48,9 @@ abstract class HostVerb extends Verb {
     static Duration seconds(String flag, int said, int max) {
         if (said < 1 || said > max) {
             throw FailedException.usage(
-                    "%s %d makes no sense.".formatted(flag, said),
-                    "It is in seconds, from 1 to %d.".formatted(max),
-                    "Give a number in between, or leave the flag out.");
+                    "Invalid value for %s: %d.".formatted(flag, said),
+                    "Expected 1 to %d seconds.".formatted(max),
+                    "Use a value in that range, or omit the flag.");
         }
         return Duration.ofSeconds(said);
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class IdentityOptions {
     private static final String FILE = "file://";
 
-    @Option(names = "--authenticate", description = "ask everybody who they are: all three of the next flags")
+    @Option(names = "--authenticate", description = "require authentication for all requests; sets all three --authenticate-http-* flags")
     private boolean everybody;
 
     @Option(
@@ -26,7 +26,7 @@ final class IdentityOptions {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description = "ask those who look who they are")
+            description = "require authentication for read-only requests")
     private boolean readonly;
 
     @Option(
@@ -34,7 +34,7 @@ final class IdentityOptions {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description = "ask those who change something who they are")
+            description = "require authentication for requests that make changes")
     private boolean readwrite;
 
     @Option(
@@ -42,26 +42,26 @@ final class IdentityOptions {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description = "ask frameworks of Mesos' API who they are")
+            description = "require authentication for Mesos API frameworks")
     private boolean frameworks;
 
     @Option(
             names = "--credentials",
             paramLabel = "FILE",
-            description = "principals and their secrets, in either of Mesos' formats; tokens are taken besides")
+            description = "principals and secrets, in either Mesos format; tokens are also accepted")
     private Optional<String> credentials = Optional.empty();
 
     @Option(
             names = "--acls",
             paramLabel = "FILE|JSON",
-            description = "who may do what, as Mesos' access control lists say it (default: everybody everything)")
+            description = "access control lists in Mesos format (default: allow everything)")
     private Optional<String> acls = Optional.empty();
 
     @Option(
             names = "--roles",
             paramLabel = "ROLE",
             split = ",",
-            description = "the only roles, beside *, that frameworks of Mesos' API may be in (default: any)")
+            description = "roles that Mesos API frameworks may use in addition to * (default: any)")
     private Set<String> roles = Set.of();
 
     @Option(
@@ -70,14 +70,14 @@ final class IdentityOptions {
             arity = "0..1",
             defaultValue = "true",
             fallbackValue = "true",
-            description = "let tasks of Mesos' frameworks run as root, as far as lists say (default: ${DEFAULT-VALUE})")
+            description = "allow Mesos framework tasks to run as root, subject to the ACLs (default: ${DEFAULT-VALUE})")
     private boolean rootSubmissions;
 
     @Option(
             names = "--cluster-secret",
             paramLabel = "FILE",
             description =
-                    "the secret of a cluster of several hosts, from 'moor cluster init': the master speaks TLS and asks everybody")
+                    "secret file from 'moor cluster init'; enables TLS and requires authentication for all requests")
     private Optional<Path> clusterSecret = Optional.empty();
 
     IdentityConfig config() {
@@ -93,14 +93,14 @@ final class IdentityOptions {
                     clusterSecret);
         } catch (NoSuchFileException missing) {
             throw FailedException.usage(
-                    "--credentials or --acls cannot be used.",
-                    "There is no file '%s'.".formatted(missing.getFile()),
-                    "Make it, or name another one.");
+                    "Cannot load --credentials or --acls.",
+                    "File '%s' does not exist.".formatted(missing.getFile()),
+                    "Create the file or correct the path.");
         } catch (IOException | IllegalArgumentException unusable) {
             throw FailedException.usage(
-                    "--credentials, --acls or --roles cannot be used.",
+                    "Invalid value for --credentials, --acls or --roles.",
                     String.valueOf(unusable.getMessage()),
-                    "Mend what it names.");
+                    "Fix the error above and retry.");
         }
     }
 

@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "jobs",
         description =
-                "List the jobs of the cron framework, or show one: its next slots, what it waits for, how its runs ended.")
+                "List cron jobs, or show one job's upcoming runs, reasons for waiting and history.")
 final class JobsVerb extends AskingVerb {
-    @Parameters(paramLabel = "NAME", arity = "0..1", description = "a job")
+    @Parameters(paramLabel = "NAME", arity = "0..1", description = "job name")
     private String name = "";
 
     @ArgGroup
@@ -27,19 +27,19 @@ final class JobsVerb extends AskingVerb {
 
     /** What is to be done with the job, if anything. */
     private static final class Wish {
-        @Option(names = "--now", description = "run it now")
+        @Option(names = "--now", description = "run the job now")
         private boolean now;
 
-        @Option(names = "--suspend", description = "let none of its slots run until it is resumed")
+        @Option(names = "--suspend", description = "skip scheduled runs until the job is resumed")
         private boolean suspend;
 
-        @Option(names = "--resume", description = "let its slots run again, from the next one on")
+        @Option(names = "--resume", description = "resume the job from its next scheduled run")
         private boolean resume;
 
-        @Option(names = "--kill", description = "end what runs of it")
+        @Option(names = "--kill", description = "kill the job's running tasks")
         private boolean kill;
 
-        @Option(names = "--rm", description = "remove it, and end what runs of it")
+        @Option(names = "--rm", description = "remove the job and kill its running tasks")
         private boolean remove;
     }
 
@@ -54,23 +54,23 @@ final class JobsVerb extends AskingVerb {
             return list(jobs);
         }
         if (wish.now) {
-            return change(jobs, Jobs::runNow, "runs now");
+            return change(jobs, Jobs::runNow, "was triggered");
         }
         if (wish.suspend) {
-            return change(jobs, Jobs::suspend, "is suspended: what waits is cancelled, what runs goes on");
+            return change(jobs, Jobs::suspend, "is suspended: pending runs are cancelled and running tasks continue");
         }
         if (wish.resume) {
-            return change(jobs, Jobs::resume, "runs again at its slots");
+            return change(jobs, Jobs::resume, "was resumed");
         }
         if (wish.kill) {
-            return change(jobs, Jobs::kill, "is being ended");
+            return change(jobs, Jobs::kill, "is being killed");
         }
-        return wish.remove ? change(jobs, Jobs::remove, "is removed") : show(jobs.get(name));
+        return wish.remove ? change(jobs, Jobs::remove, "was removed") : show(jobs.get(name));
     }
 
     private ExitCode change(Jobs jobs, BiFunction<Jobs, String, Answer> change, String done) {
         change.apply(jobs, name)
-                .orFail("The master refused this for job '%s'.".formatted(name), "'moor jobs' lists the jobs.");
+                .orFail("Cannot update job '%s'.".formatted(name), "List the jobs with 'moor jobs'.");
         answer(Json.object().put("name", name));
         say("Job '%s' %s.".formatted(name, done));
         return ExitCode.OK;
@@ -83,7 +83,7 @@ final class JobsVerb extends AskingVerb {
         list.forEach(array::add);
         answer(json);
         if (list.isEmpty()) {
-            say("No job. 'moor run FILE' makes one of a file with a \"schedule\".");
+            say("No cron jobs. Create one with 'moor run FILE', using a file that has a \"schedule\".");
             return ExitCode.OK;
         }
         var table = new Table("JOB", "LAST", "STATE", "NEXT", "SCHEDULE OR PARENTS");

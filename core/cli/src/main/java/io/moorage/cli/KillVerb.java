@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "kill",
-        description = "Stop a task, all tasks of an app, or what runs of a job; an app starts others in their place.")
+        description = "Kill a task, or all tasks of an app or cron job; apps replace killed tasks.")
 final class KillVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "a task of an app, an app or a job")
+    @Parameters(paramLabel = "ID", description = "ID of an app, one of its tasks, or a cron job")
     private String id = "";
 
     KillVerb(Surroundings surroundings) {
@@ -30,11 +30,11 @@ final class KillVerb extends AskingVerb {
             case Lookup.Target.ATask found -> {
                 Answer answer = services.kill(found.task())
                         .orFail(
-                                "The master did not stop task '%s'."
+                                "Cannot kill task '%s'."
                                         .formatted(found.task().id()),
-                                "'moor ps --tasks' lists what runs.");
+                                "List running tasks with 'moor ps --tasks'.");
                 answer(answer.json());
-                say("Stopping %s on %s; %s starts another."
+                say("Stopping %s on %s; %s will start a replacement."
                         .formatted(
                                 found.task().name(),
                                 found.task().host(),
@@ -44,10 +44,10 @@ final class KillVerb extends AskingVerb {
                 var appId = found.app().id();
                 Answer answer = services.killAll(appId)
                         .orFail(
-                                "The master did not stop the tasks of '%s'.".formatted(appId),
-                                "'moor describe %s' shows it.".formatted(appId));
+                                "Cannot kill the tasks of '%s'.".formatted(appId),
+                                "Inspect the app with 'moor describe %s'.".formatted(appId));
                 answer(answer.json());
-                say("Stopping %s of %s; it starts others. To end it for good: moor rm %s"
+                say("Stopping %s of %s; the app replaces killed tasks. To remove it: moor rm %s"
                         .formatted(Words.count(answer.json().path("tasks").size(), "task"), appId, appId));
             }
             case Lookup.Target.AJob found -> {
@@ -55,24 +55,24 @@ final class KillVerb extends AskingVerb {
                 new Jobs(services.master())
                         .kill(name)
                         .orFail(
-                                "The master did not stop what runs of job '%s'.".formatted(name),
-                                "'moor jobs %s' shows it.".formatted(name));
+                                "Cannot kill the tasks of job '%s'.".formatted(name),
+                                "Inspect the job with 'moor jobs %s'.".formatted(name));
                 answer(Json.object().put("name", name));
-                say("Stopping what runs of job %s; its next slot runs again. To let none run: moor jobs %s --suspend"
+                say("Stopping the tasks of job %s; its schedule stays active. To suspend it: moor jobs %s --suspend"
                         .formatted(name, name));
             }
             case Lookup.Target.ABatch found ->
                 throw FailedException.refused(
                         "Cannot kill '%s'.".formatted(id),
-                        "It is a batch job: what was killed of it would be tried again.",
-                        "'moor batch cancel %s' ends and forgets it."
+                        "It is a batch job, so killed tasks would be retried.",
+                        "Cancel and delete the job with 'moor batch cancel %s'."
                                 .formatted(found.job().id()));
             case Lookup.Target.AnotherTask found ->
                 throw FailedException.refused(
                         "Cannot kill '%s'.".formatted(id),
-                        "It is a task of framework '%s', whose scheduler alone ends its tasks."
+                        "The task belongs to framework '%s' and can only be killed by that framework's scheduler."
                                 .formatted(found.task().framework()),
-                        "'moor kill JOB' ends what runs of a job, 'moor batch cancel ID' a batch job.");
+                        "Use 'moor kill JOB' for a cron job or 'moor batch cancel ID' for a batch job.");
         }
         return ExitCode.OK;
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /** Where a master or an agent writes what it logs, besides standard error. */
 final class LogOption {
-    @Option(names = "--log-dir", paramLabel = "DIR", description = "where its log file is (default: DATA/log)")
+    @Option(names = "--log-dir", paramLabel = "DIR", description = "log directory (default: DATA/log)")
     private Optional<Path> directory = Optional.empty();
 
     ProcessLog open(Path data, String name) {

@@ -29,20 +29,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "logs",
         description =
-                "Show what a task wrote; of an app or a batch job what all its tasks wrote, of a job its newest run.")
+                "Print the output of a task, all tasks of an app or batch job, or a cron job's latest run.")
 final class LogsVerb extends AskingVerb {
     /** Each that is followed has a connection and a thread of its own. */
     private static final int TASKS_MAX = 50;
 
-    @Parameters(paramLabel = "ID", description = "an app, a job, a batch job or a task")
+    @Parameters(paramLabel = "ID", description = "ID of an app, cron job, batch job or task")
     private String id = "";
 
     @Option(
             names = {"-f", "--follow"},
-            description = "go on as more is written")
+            description = "stream new output")
     private boolean follow;
 
-    @Option(names = "--stderr", description = "stderr in place of stdout")
+    @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
     LogsVerb(Surroundings surroundings) {
@@ -87,9 +87,9 @@ final class LogsVerb extends AskingVerb {
         return job.newestRun()
                 .map(run -> new Sandbox(services.master(), job.frameworkId(), run.taskId(), Optional.of(run.agentId())))
                 .orElseThrow(() -> FailedException.refused(
-                        "Job '%s' has written nothing.".formatted(job.name()),
-                        "It has not run yet.",
-                        "'moor jobs %s' says when it will.".formatted(job.name())));
+                        "No logs for job '%s'.".formatted(job.name()),
+                        "The job has not run yet.",
+                        "See its next run with 'moor jobs %s'.".formatted(job.name())));
     }
 
     /** Of the last launch of each task. */
@@ -97,8 +97,8 @@ final class LogsVerb extends AskingVerb {
         if (job.tasks() > TASKS_MAX) {
             throw FailedException.refused(
                     "'%s' has %d tasks, too many to show at once.".formatted(job.id(), job.tasks()),
-                    "At most %d are shown side by side.".formatted(TASKS_MAX),
-                    "'moor batch logs %s INDEX' shows one.".formatted(job.id()));
+                    "The limit is %d tasks.".formatted(TASKS_MAX),
+                    "Show a single task with 'moor batch logs %s INDEX'.".formatted(job.id()));
         }
         var batches = new Batches(services.master());
         var frameworkId = batches.frameworkId();
@@ -129,9 +129,9 @@ final class LogsVerb extends AskingVerb {
                 .map(exit -> List.of(new Sandbox(
                         services.master(), services.frameworkId(), exit.taskId(), Optional.of(exit.agentId()))))
                 .orElseThrow(() -> FailedException.refused(
-                        "'%s' has written nothing.".formatted(app.id()),
-                        "No task of it runs, and none has ended.",
-                        "'moor explain %s' says why it waits.".formatted(app.id())));
+                        "No logs for '%s'.".formatted(app.id()),
+                        "The app has no running or finished tasks.",
+                        "Run 'moor explain %s' to see why it is waiting.".formatted(app.id())));
     }
 
     private static Sandbox running(Services services, Task task) {
@@ -163,9 +163,9 @@ final class LogsVerb extends AskingVerb {
             }
         } catch (IOException over) {
             throw FailedException.refused(
-                    "The log of '%s' broke off.".formatted(sandbox.taskId()),
+                    "The log stream of '%s' was interrupted.".formatted(sandbox.taskId()),
                     String.valueOf(over.getMessage()),
-                    "Run the same command again.");
+                    "Retry the command.");
         }
     }
 

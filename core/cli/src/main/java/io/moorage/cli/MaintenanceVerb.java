@@ -24,15 +24,15 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "maintenance",
-        description = "Plan the maintenance of machines, take them down and bring them up.",
+        description = "Schedule maintenance, take machines down and bring them back up.",
         footer = {
             "",
-            "status                  the machines of which maintenance is planned, which are down, and who leaves",
-            "show                    the schedule as 'schedule --file' takes it",
-            "schedule MACHINE...     adds a window: --start TIME --duration TIME; or the whole from --file FILE",
-            "cancel MACHINE...       takes machines out of the schedule",
-            "down MACHINE...         ends what runs there, and admits no agent of them",
-            "up MACHINE...           ends their maintenance; their agents come back"
+            "status                  list scheduled and down machines, with framework responses",
+            "show                    print the schedule in the format of 'schedule --file'",
+            "schedule MACHINE...     add a window (--start TIME --duration TIME), or replace all with --file FILE",
+            "cancel MACHINE...       remove machines from the schedule",
+            "down MACHINE...         kill the machines' tasks and block their agents from registering",
+            "up MACHINE...           finish maintenance and let the agents register again"
         })
 final class MaintenanceVerb extends AskingVerb {
     enum Action {
@@ -47,19 +47,19 @@ final class MaintenanceVerb extends AskingVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.status;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "MACHINE", description = "its hostname or its address")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "MACHINE", description = "hostname or IP address")
     private List<String> machines = new ArrayList<>();
 
-    @Option(names = "--start", paramLabel = "TIME", description = "of schedule: such as 2026-01-31T22:00:00Z, or +2h")
+    @Option(names = "--start", paramLabel = "TIME", description = "for schedule: start time, such as 2026-01-31T22:00:00Z or +2h")
     private Optional<String> start = Optional.empty();
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description = "of schedule: such as 30m or 2h; else nobody knows")
+            description = "for schedule: length of the window, such as 30m or 2h (default: open-ended)")
     private Optional<String> duration = Optional.empty();
 
-    @Option(names = "--file", paramLabel = "FILE", description = "of schedule: JSON, in place of all that is planned")
+    @Option(names = "--file", paramLabel = "FILE", description = "for schedule: JSON file that replaces the entire schedule")
     private Optional<Path> file = Optional.empty();
 
     MaintenanceVerb(Surroundings surroundings) {
@@ -75,8 +75,8 @@ final class MaintenanceVerb extends AskingVerb {
             case schedule -> schedule(plan);
             case cancel -> cancel(plan);
             case down ->
-                order(plan, "down", "Machine '%s' is down. When its maintenance is over: moor maintenance up %1$s");
-            case up -> order(plan, "up", "Machine '%s' is up, and out of the schedule.");
+                order(plan, "down", "Machine '%s' is down. When maintenance is complete: moor maintenance up %1$s");
+            case up -> order(plan, "up", "Machine '%s' is up and was removed from the schedule.");
         };
     }
 
@@ -84,7 +84,8 @@ final class MaintenanceVerb extends AskingVerb {
         answer(status);
         var known = Json.elements(status.path("machines"));
         if (known.isEmpty()) {
-            say("No maintenance is planned. 'moor maintenance schedule MACHINE --start +2h --duration 1h' plans some.");
+            say("No maintenance is scheduled. Add a window with 'moor maintenance schedule MACHINE --start "
+                    + "+2h --duration 1h'.");
             return ExitCode.OK;
         }
         var table = new Table("MACHINE", "MODE", "START", "DURATION", "AGENTS", "TASKS");
@@ -107,7 +108,7 @@ final class MaintenanceVerb extends AskingVerb {
 
     /** What frameworks said when they were asked to leave. */
     private void sayWhoLeaves(List<JsonNode> machines) {
-        var table = new Table("AGENT", "FRAMEWORK", "ANSWER", "SINCE", "TASKS");
+        var table = new Table("AGENT", "FRAMEWORK", "RESPONSE", "SINCE", "TASKS");
         for (JsonNode machine : machines) {
             for (JsonNode agent : Json.elements(machine.path("agents"))) {
                 for (JsonNode asked : Json.elements(agent.path("inverseOffers"))) {
@@ -128,8 +129,8 @@ final class MaintenanceVerb extends AskingVerb {
 
     private static String word(String status) {
         return switch (status) {
-            case "ACCEPT" -> "leaves";
-            case "DECLINE" -> "stays";
+            case "ACCEPT" -> "accepted";
+            case "DECLINE" -> "declined";
             default -> "none yet";
         };
     }
@@ -148,7 +149,7 @@ final class MaintenanceVerb extends AskingVerb {
     private ExitCode schedule(MaintenancePlan plan) {
         if (file.isPresent() != machines.isEmpty() || file.isPresent() == start.isPresent()) {
             throw wrong(
-                    "It takes machines with --start, or --file.",
+                    "Specify either machines and --start, or --file.",
                     "moor maintenance schedule MACHINE --start +2h --duration 1h");
         }
         answer(file.map(path -> plan.set(Json.readFile(text(path), path.toString())))
@@ -156,8 +157,8 @@ final class MaintenanceVerb extends AskingVerb {
                 .json());
         say(
                 file.isPresent()
-                        ? "The schedule is that of '%s'.".formatted(file.get())
-                        : "Maintenance of %s is planned. To undo it: moor maintenance cancel %s"
+                        ? "Replaced the schedule with '%s'.".formatted(file.get())
+                        : "Scheduled maintenance for %s. To undo: moor maintenance cancel %s"
                                 .formatted(Words.count(machines.size(), "machine"), String.join(" ", machines)));
         return ExitCode.OK;
     }
@@ -183,8 +184,9 @@ final class MaintenanceVerb extends AskingVerb {
 
     private static FailedException senseless(String option, String text) {
         return FailedException.usage(
-                "%s '%s' makes no sense.".formatted(option, text),
-                "A duration is a number with its unit: s, m, h or d; a start is + and a duration, or a time such as 2026-01-31T22:00:00Z.",
+                "Invalid value for %s: '%s'.".formatted(option, text),
+                "A duration is a number followed by s, m, h or d. A start time is +DURATION or a timestamp "
+                    + "such as 2026-01-31T22:00:00Z.",
                 "moor maintenance schedule MACHINE --start +2h --duration 1h");
     }
 
@@ -193,14 +195,14 @@ final class MaintenanceVerb extends AskingVerb {
             return Files.readString(path);
         } catch (IOException unreadable) {
             throw FailedException.usage(
-                    "'%s' cannot be read.".formatted(path), unreadable.toString(), "Name a file that is there.");
+                    "Cannot read '%s'.".formatted(path), unreadable.toString(), "Check the file's path and permissions.");
         }
     }
 
     private ExitCode cancel(MaintenancePlan plan) {
         requireMachines();
         answer(plan.remove(machines).json());
-        say("No maintenance of %s is planned any more.".formatted(String.join(", ", machines)));
+        say("Cancelled maintenance for %s.".formatted(String.join(", ", machines)));
         return ExitCode.OK;
     }
 
@@ -213,11 +215,11 @@ final class MaintenanceVerb extends AskingVerb {
 
     private void requireMachines() {
         if (machines.isEmpty()) {
-            throw wrong("It takes a machine.", "moor maintenance %s MACHINE".formatted(action));
+            throw wrong("At least one machine is required.", "moor maintenance %s MACHINE".formatted(action));
         }
     }
 
     private FailedException wrong(String why, String remedy) {
-        return FailedException.usage("'moor maintenance %s' was called wrongly.".formatted(action), why, remedy);
+        return FailedException.usage("Invalid arguments for 'moor maintenance %s'.".formatted(action), why, remedy);
     }
 }

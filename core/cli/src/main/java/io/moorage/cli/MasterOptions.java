@@ -29,7 +29,7 @@ final class MasterOptions {
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
-            description = "where the master listens (default: ${DEFAULT-VALUE}); port 0 takes a free one")
+            description = "master listen address (default: ${DEFAULT-VALUE}); port 0 picks a free port")
     private String http = "127.0.0.1:5050";
 
     @Option(
@@ -37,52 +37,53 @@ final class MasterOptions {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "what the master is called besides its address; a request for another name is refused (default: localhost, and any beyond loopback)")
+                    "hostnames that the master accepts in requests, in addition to its address (default: "
+                    + "localhost, or any name when listening on a non-loopback address)")
     private Set<String> names = Set.of();
 
     @Option(
             names = "--trust",
             paramLabel = "PLUGIN",
             split = ",",
-            description = "ids of own plugins that may call System.exit, exec, loadLibrary and the like")
+            description = "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary")
     private Set<String> trusted = Set.of();
 
     @Option(
             names = "--offer-timeout",
             paramLabel = "SECONDS",
-            description = "after which an offer that nobody answers is rescinded (default: ${DEFAULT-VALUE})")
+            description = "time before an unanswered offer is rescinded (default: ${DEFAULT-VALUE})")
     private int offerTimeout = 60;
 
     @Option(
             names = "--offers-max",
             paramLabel = "N",
-            description = "how many unanswered offers one framework may hold (default: as many as there are agents)")
+            description = "maximum outstanding offers per framework (default: the number of agents)")
     private int offersMax = AllocationConfig.OFFERS_UNBOUNDED;
 
     @Option(
             names = "--min-allocatable-resources",
             paramLabel = "TEXT",
-            description = "what is worth an offer: any of the sets between '|' (default: ${DEFAULT-VALUE})")
+            description = "minimum resources for an offer; separate alternatives with '|' (default: ${DEFAULT-VALUE})")
     private String minAllocatable = "cpus:0.01|mem:32";
 
     @Option(
             names = "--fair-sharing-excluded-resource-names",
             paramLabel = "NAME",
             split = ",",
-            description = "resources that count in nobody's share, such as gpus")
+            description = "resources excluded from fair sharing, such as gpus")
     private Set<String> excluded = Set.of();
 
     @Option(
             names = "--role-sorter",
             paramLabel = "drf|random",
             description =
-                    "which role has its turn: the one with the least, or any by its weight (default: ${DEFAULT-VALUE})")
+                    "order in which roles receive offers: lowest share first, or weighted random (default: ${DEFAULT-VALUE})")
     private Order roleSorter = Order.drf;
 
     @Option(
             names = "--framework-sorter",
             paramLabel = "drf|random",
-            description = "which framework of a role has its turn (default: ${DEFAULT-VALUE})")
+            description = "order in which the frameworks of a role receive offers (default: ${DEFAULT-VALUE})")
     private Order frameworkSorter = Order.drf;
 
     @Option(
@@ -90,35 +91,37 @@ final class MasterOptions {
             paramLabel = "true|false",
             arity = "1",
             description =
-                    "whether agents with GPUs are offered only to frameworks with the capability GPU_RESOURCES (default: ${DEFAULT-VALUE})")
+                    "offer agents with GPUs only to frameworks with the GPU_RESOURCES capability (default: ${DEFAULT-VALUE})")
     private boolean filterGpuResources = true;
 
     @Option(
             names = "--registry-max-agent-age",
             paramLabel = "SECONDS",
             description =
-                    "how long an agent may be unreachable before it is taken for gone (default: ${DEFAULT-VALUE}, two weeks)")
+                    "time before an unreachable agent is considered gone (default: ${DEFAULT-VALUE}, two weeks)")
     private int unreachableAgentAge = (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
 
     @Option(
             names = "--preempt-after",
             paramLabel = "SECONDS",
             description =
-                    "how long a role that is guaranteed something may lack it before tasks of lower priority are ended for it (default: for ever)")
+                    "how long a role can stay below its guarantee before lower-priority tasks are preempted "
+                    + "(default: never preempt)")
     private Optional<Integer> preemptAfter = Optional.empty();
 
     @Option(
             names = "--decisions-kept",
             paramLabel = "COUNT",
             description =
-                    "what became of the offers of each framework, for 'moor explain' (default: ${DEFAULT-VALUE}, at most 1000)")
+                    "offer outcomes to keep per framework for 'moor explain' (default: ${DEFAULT-VALUE}, at most 1000)")
     private int decisionsKept = EngineConfig.DECISIONS_KEPT;
 
     @Option(
             names = "--allocator",
             paramLabel = "NAME[@sha256:DIGITS]",
             description =
-                    "who decides who is offered what: drf, bin-packing, or the id of an allocator whose zip is in DATA/plugins, and the SHA-256 that it must have (default: ${DEFAULT-VALUE})")
+                    "allocator: drf, bin-packing, or the ID and expected SHA-256 of an allocator zip in "
+                    + "DATA/plugins (default: ${DEFAULT-VALUE})")
     private String allocator = "drf";
 
     @Mixin
@@ -159,9 +162,10 @@ final class MasterOptions {
                     List.of());
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "One of --http, --http-names, --trust, --allocator, --offers-max and --min-allocatable-resources cannot be used.",
+                    "Invalid value for --http, --http-names, --trust, --allocator, --offers-max or "
+                    + "--min-allocatable-resources.",
                     String.valueOf(malformed.getMessage()),
-                    "Mend what it names.");
+                    "Fix the error above and retry.");
         }
     }
 }

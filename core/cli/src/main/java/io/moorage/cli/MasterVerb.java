@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "master",
-        description = "Be a master, in the foreground; SIGTERM or Ctrl-C stops it cleanly.",
-        footer = {"", "It understands the flags of mesos-master, too: see docs/mesos-flags.md."})
+        description = "Run a master in the foreground; SIGTERM or Ctrl-C stops it cleanly.",
+        footer = {"", "Also accepts mesos-master flags; see docs/mesos-flags.md."})
 final class MasterVerb extends HostVerb {
     @Mixin
     private MasterOptions options = new MasterOptions();
@@ -42,52 +42,54 @@ final class MasterVerb extends HostVerb {
             names = "--agent-reregister-timeout",
             paramLabel = "SECONDS",
             description =
-                    "after which an agent that does not come back to a new master is unreachable; one whose link is lost has no longer than the pings that it may miss (default: ${DEFAULT-VALUE})")
+                    "time for agents to reregister after a failover before they are marked unreachable; for a "
+                    + "lost connection, the ping limit also applies (default: ${DEFAULT-VALUE})")
     private int agentReregisterTimeout = 75;
 
     @Option(
             names = "--agent-ping-timeout",
             paramLabel = "SECONDS",
-            description = "between two pings (default: ${DEFAULT-VALUE})")
+            description = "interval between agent pings (default: ${DEFAULT-VALUE})")
     private int agentPingTimeout = 15;
 
     @Option(
             names = "--max-agent-ping-timeouts",
             paramLabel = "N",
             description =
-                    "how many pings in a row an agent may miss before it is unreachable (default: ${DEFAULT-VALUE})")
+                    "consecutive missed pings before an agent is marked unreachable (default: ${DEFAULT-VALUE})")
     private int agentPingsMissed = 5;
 
     @Option(
             names = "--hostname",
             paramLabel = "NAME",
-            description = "what frameworks and tools of Mesos are told that this host is called (default: its address)")
+            description = "hostname advertised to Mesos frameworks and tools (default: the master's address)")
     private Optional<String> hostname = Optional.empty();
 
     @Option(
             names = "--cluster",
             paramLabel = "NAME",
-            description = "what people call the cluster; Mesos' /state has it")
+            description = "cluster name, reported in the Mesos /state endpoint")
     private Optional<String> cluster = Optional.empty();
 
     @Option(
             names = "--masters",
             paramLabel = "HOST:PORT",
             description =
-                    "all masters of the cluster, by the addresses of their HTTP, this one among them; 3, 5 or 7, and the same list at each (default: this one alone)")
+                    "HTTP addresses of all 3, 5 or 7 masters, including this one; use the same list on each "
+                    + "(default: a single master)")
     private Optional<String> masters = Optional.empty();
 
     @Option(
             names = "--quorum",
             paramLabel = "N",
-            description = "how many masters have to agree: a majority of them, and nothing else")
+            description = "quorum size; must equal a majority of the masters")
     private Optional<Integer> quorum = Optional.empty();
 
     @Option(
             names = "--weights",
             paramLabel = "ROLE=WEIGHT",
             split = ",",
-            description = "how much roles count beside others, until anybody has set weights")
+            description = "initial role weights, used until weights are set at runtime")
     private Map<String, Double> weights = Map.of();
 
     MasterVerb(Surroundings surroundings) {
@@ -114,17 +116,17 @@ final class MasterVerb extends HostVerb {
         int majority = places.size() / 2 + 1;
         if (quorum.isPresent() && quorum.get() != majority) {
             throw FailedException.usage(
-                    "--quorum %d cannot be used.".formatted(quorum.get()),
+                    "Invalid value for --quorum: %d.".formatted(quorum.get()),
                     places.isEmpty()
-                            ? "This master is alone, for --masters does not name others."
+                            ? "There is only one master because --masters lists no others."
                             : "A majority of %d masters is %d.".formatted(places.size(), majority),
-                    "Name all masters at each of them: --masters HOST:PORT,HOST:PORT,HOST:PORT; --quorum may be left out.");
+                    "Pass the full list to every master: --masters HOST:PORT,HOST:PORT,HOST:PORT. --quorum is optional.");
         }
         return places;
     }
 
     private static FailedException refusedWeights(String why) {
-        return FailedException.usage("--weights cannot be used.", why, "Write it like web=2,batch=0.5.");
+        return FailedException.usage("Invalid value for --weights.", why, "Example: web=2,batch=0.5");
     }
 
     @Override
@@ -144,7 +146,7 @@ final class MasterVerb extends HostVerb {
                 log.open(data(), "master"));
         master.weighFirst(first);
         answerLine(Json.object().put("url", master.url()).put("data", data().toString()));
-        say("The master listens on %s%s, data in '%s'."
+        say("Master listening on %s%s; data in '%s'."
                 .formatted(master.url(), places.isEmpty() ? "" : " as one of %d".formatted(places.size()), data()));
         StartCache.makeUnlessUsed(surroundings());
         Stopping.onSignal(master, master.ended(), surroundings(), () -> "The master has stopped.");

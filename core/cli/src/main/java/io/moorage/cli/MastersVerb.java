@@ -9,7 +9,7 @@ import io.moorage.cli.text.Words;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 
-@Command(name = "masters", description = "List the masters: which one leads, and which do not answer it.")
+@Command(name = "masters", description = "List masters, showing the leader and any that are not responding.")
 final class MastersVerb extends AskingVerb {
     MastersVerb(Surroundings surroundings) {
         super(surroundings);
@@ -17,7 +17,7 @@ final class MastersVerb extends AskingVerb {
 
     @Override
     ExitCode run() {
-        var answer = master().get("/moorage/v1/masters").orFail("Cannot list the masters.", "'moor doctor' says more.");
+        var answer = master().get("/moorage/v1/masters").orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         var table = new Table("MASTER", "STATE");
         for (JsonNode master : Json.elements(answer.json().path("masters"))) {
@@ -29,14 +29,14 @@ final class MastersVerb extends AskingVerb {
 
     private static String state(JsonNode master) {
         return switch (master.path("state").asText()) {
-            case "LEADS" -> "leads";
-            case "STANDS_BY" -> "stands by";
+            case "LEADS" -> "leader";
+            case "STANDS_BY" -> "standby";
             default ->
                 master.has("silentMillis")
-                        ? "silent for "
+                        ? "no response for "
                                 + Words.duration(Duration.ofMillis(
                                         master.path("silentMillis").asLong()))
-                        : "silent";
+                        : "no response";
         };
     }
 }

@@ -10,6 +10,6 @@ final class MesosVersionOption {
     @Option(
             names = "--version",
             versionHelp = true,
-            description = "say which version of Mesos it stands in for; 'moor version' says its own")
+            description = "print the compatible Mesos version; 'moor version' prints the Moorage version")
     private boolean asked;
 }

@@ -16,12 +16,13 @@ import picocli.CommandLine.Option;
 /** The command line. */
 @Command(
         name = "moor",
-        description = "Moorage, a cluster manager that carries on Apache Mesos.",
-        synopsisSubcommandLabel = "VERB",
+        description = "Moorage, a cluster manager that succeeds Apache Mesos.",
+        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "moor help VERB says more of one. The master is found by --master, MOOR_MASTER, else the last 'moor up'.",
-            "Exit codes: 0 ok, 1 refused, 2 wrong usage, 3 no master could be reached."
+            "Run 'moor help COMMAND' for details. The master address comes from --master, MOOR_MASTER "
+                    + "or the last 'moor up'.",
+            "Exit codes: 0 success, 1 failed or rejected, 2 invalid usage, 3 master unreachable."
         })
 public final class Moor {
     private static final int USAGE_WIDTH = 120;
@@ -38,7 +39,7 @@ public final class Moor {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "this text")
+            description = "show this help")
     private boolean help;
 
     private Moor() {}
@@ -94,12 +95,12 @@ public final class Moor {
         String message = String.valueOf(wrong.getMessage());
         var failed = FailedException.usage(
                 known
-                        ? "'%s' was called wrongly.".formatted(spec.qualifiedName())
-                        : "There is no verb '%s'.".formatted(args[0]),
+                        ? "Invalid arguments for '%s'.".formatted(spec.qualifiedName())
+                        : "Unknown command '%s'.".formatted(args[0]),
                 known
                         ? message + (message.endsWith(".") ? "" : ".")
-                        : "The verbs are: " + String.join(", ", VERBS.keySet()),
-                "'%s' says how.".formatted(known ? spec.qualifiedName() + " --help" : "moor help"));
+                        : "Available commands: " + String.join(", ", VERBS.keySet()),
+                "Run '%s' for usage.".formatted(known ? spec.qualifiedName() + " --help" : "moor help"));
         return Failures.print(failed, List.of(args).contains("json"), surroundings)
                 .code();
     }
@@ -113,7 +114,7 @@ public final class Moor {
             broken.printStackTrace(surroundings.err());
         }
         var failed = FailedException.refused(
-                "moor itself failed.", broken.toString(), "Run it again with MOOR_DEBUG=1 and report what it prints.");
+                "Internal error.", broken.toString(), "Rerun with MOOR_DEBUG=1 and include the output in a bug report.");
         return Failures.print(failed, false, surroundings).code();
     }
 

@@ -21,16 +21,16 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "plugin",
-        description = "Show and change the plugins of a master while it runs.",
+        description = "Manage the plugins of a running master.",
         footer = {
             "",
-            "list                    all of them: version, state, where each runs, and why one does not",
-            "install FILE            copies a zip to DATA/plugins on the master's host and lets it run; one that",
-            "                        runs under its id makes room, and its tasks go on",
-            "remove ID               ends a plugin, its framework and its tasks, and deletes its zip",
-            "restart ID              opens its code anew; its tasks go on; --out-of-process and --in-process say where",
-            "                        it runs from then on",
-            "host FILE               runs a zip in this very process, in the foreground, for a master that it dials"
+            "list                    list plugins with their version, state, location and failure reason",
+            "install FILE            copy a zip to DATA/plugins on the master's host and start it; replaces",
+            "                        a plugin with the same ID, whose tasks keep running",
+            "remove ID               stop a plugin, remove its framework, kill its tasks and delete its zip",
+            "restart ID              reload a plugin; its tasks keep running. Use --out-of-process or",
+            "                        --in-process to change where it runs",
+            "host FILE               run a plugin zip in this process, in the foreground, connected to a master"
         })
 final class PluginVerb extends AskingVerb {
     private static final String ROOT = "/moorage/v1/plugins";
@@ -47,22 +47,22 @@ final class PluginVerb extends AskingVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|ID", description = "a zip, or a plugin")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|ID", description = "plugin zip or plugin ID")
     private Optional<String> what = Optional.empty();
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "of install: the data of the master's 'up' or 'master' (default: of the last up)")
+            description = "for install: the master's data directory (default: that of the most recent 'moor up')")
     private Optional<Path> data = Optional.empty();
 
-    @Option(names = "--out-of-process", description = "of restart: in a process of its own, which the master starts")
+    @Option(names = "--out-of-process", description = "for restart: run the plugin in a separate process started by the master")
     private boolean outOfProcess;
 
-    @Option(names = "--in-process", description = "of restart: in the master's process")
+    @Option(names = "--in-process", description = "for restart: run the plugin in the master's process")
     private boolean inProcess;
 
-    @Option(names = "--trust", description = "of host: the plugin may call System.exit, exec, loadLibrary and the like")
+    @Option(names = "--trust", description = "for host: allow restricted methods such as System.exit, exec and loadLibrary")
     private boolean trusted;
 
     PluginVerb(Surroundings surroundings) {
@@ -82,18 +82,18 @@ final class PluginVerb extends AskingVerb {
 
     private String what(String verb, String label) {
         return what.orElseThrow(() -> FailedException.usage(
-                "'moor plugin %s' was called wrongly.".formatted(verb),
-                "It takes %s.".formatted(label.equals("FILE") ? "a zip" : "the id of a plugin"),
+                "Invalid arguments for 'moor plugin %s'.".formatted(verb),
+                "Expected %s.".formatted(label.equals("FILE") ? "a zip file" : "a plugin ID"),
                 "moor plugin %s %s".formatted(verb, label)));
     }
 
     private ExitCode list() {
-        Answer answer = master().get(ROOT).orFail("Cannot list the plugins.", "'moor doctor' says more.");
+        Answer answer = master().get(ROOT).orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         List<JsonNode> plugins = Json.elements(
                 answer.json().isArray() ? answer.json() : answer.json().path("plugins"));
         if (plugins.isEmpty()) {
-            say("No plugin is installed. 'moor plugin install FILE' installs a zip.");
+            say("No plugins are installed. Install one with 'moor plugin install FILE'.");
             return ExitCode.OK;
         }
         var table = new Table("PLUGIN", "VERSION", "STATE", "RUNS IN", "SHA-256", "FRAMEWORK", "ERRORS", "REASON");
@@ -129,19 +129,19 @@ final class PluginVerb extends AskingVerb {
         if (!answer.ok() && !answer.unavailable()) {
             copied.undo();
         }
-        answer.orFail("The master did not install '%s'.".formatted(file), "'moor plugin list' shows what runs.");
+        answer.orFail("Cannot install '%s'.".formatted(file), "Check the plugins with 'moor plugin list'.");
         answer(answer.json());
         var plugin = answer.json();
-        say("%s %s runs, SHA-256 %s."
+        say("%s %s is running, SHA-256 %s."
                 .formatted(
                         plugin.path("id").asText(),
                         plugin.path("version").asText(),
                         plugin.path("sha256").asText()));
-        say("Its framework is '%s'; it answers %s."
+        say("Framework: '%s'. HTTP paths: %s."
                 .formatted(
                         plugin.path("framework").asText(),
                         plugin.path("paths").isEmpty()
-                                ? "no path"
+                                ? "none"
                                 : Json.elements(plugin.path("paths")).stream()
                                         .map(JsonNode::asText)
                                         .collect(Collectors.joining(", "))));
@@ -150,9 +150,9 @@ final class PluginVerb extends AskingVerb {
 
     private ExitCode remove(String id) {
         Answer answer = master().delete(ROOT + MasterClient.path(id))
-                .orFail("The master did not remove plugin '%s'.".formatted(id), "'moor plugin list' shows what runs.");
+                .orFail("Cannot remove plugin '%s'.".formatted(id), "Check the plugins with 'moor plugin list'.");
         answer(answer.json());
-        say("Plugin '%s' is removed.".formatted(id));
+        say("Removed plugin '%s'.".formatted(id));
         return ExitCode.OK;
     }
 
@@ -160,22 +160,22 @@ final class PluginVerb extends AskingVerb {
         var body = Json.object();
         if (outOfProcess && inProcess) {
             throw FailedException.usage(
-                    "'moor plugin restart' was called wrongly.",
-                    "--out-of-process and --in-process say different things.",
-                    "Give one of them, or none to leave it where it runs.");
+                    "Invalid arguments for 'moor plugin restart'.",
+                    "--out-of-process and --in-process are mutually exclusive.",
+                    "Pass one of them, or neither to keep the current mode.");
         }
         if (outOfProcess || inProcess) {
             body.put("out_of_process", outOfProcess);
         }
         Answer answer = master().post(ROOT + MasterClient.path(id) + "/restart", Optional.of(body))
-                .orFail("The master did not restart plugin '%s'.".formatted(id), "'moor plugin list' shows what runs.");
+                .orFail("Cannot restart plugin '%s'.".formatted(id), "Check the plugins with 'moor plugin list'.");
         answer(answer.json());
         boolean outside = answer.json().path("out_of_process").asBoolean();
-        say("%s %s runs again%s."
+        say("Restarted %s %s%s."
                 .formatted(
                         id,
                         answer.json().path("version").asText(),
-                        outside ? ", in " + answer.json().path("place").asText() : ""));
+                        outside ? " in " + answer.json().path("place").asText() : ""));
         return ExitCode.OK;
     }
 

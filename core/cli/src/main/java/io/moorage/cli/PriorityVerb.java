@@ -13,14 +13,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "priority",
-        description = "Show and set whose tasks are ended first when there is not enough for all.",
+        description = "Manage role priorities, which determine whose tasks are preempted first.",
         footer = {
             "",
-            "list                    the priorities that are set; any other role has that of the role above it, or 0",
-            "set ROLE PRIORITY       from -1000 to 1000; with --preemptible its tasks may be ended for higher ones",
-            "remove ROLE             takes it away",
+            "list                    list configured priorities; other roles inherit from their parent, or use 0",
+            "set ROLE PRIORITY       set a priority from -1000 to 1000; --preemptible lets higher priorities preempt",
+            "remove ROLE             remove a role's priority",
             "",
-            "Tasks are ended only if the master runs with --preempt-after."
+            "Tasks are preempted only if the master runs with --preempt-after."
         })
 final class PriorityVerb extends RoleVerb {
     enum Action {
@@ -32,12 +32,12 @@ final class PriorityVerb extends RoleVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "PRIORITY", description = "a whole number")
+    @Parameters(index = "2", arity = "0..1", paramLabel = "PRIORITY", description = "an integer")
     private Optional<Integer> priority = Optional.empty();
 
     @Option(
             names = "--preemptible",
-            description = "tasks of the role may be ended for starved roles of a higher priority")
+            description = "allow starved roles with a higher priority to preempt this role's tasks")
     private boolean preemptible;
 
     PriorityVerb(Surroundings surroundings) {
@@ -51,7 +51,7 @@ final class PriorityVerb extends RoleVerb {
             case set ->
                 set(
                         role(action),
-                        priority.orElseThrow(() -> wrong(action, "It takes a role and a whole number.", "ROLE 10")));
+                        priority.orElseThrow(() -> wrong(action, "A role and an integer priority are required.", "ROLE 10")));
             case remove -> removed(role(action));
         };
     }
@@ -59,7 +59,7 @@ final class PriorityVerb extends RoleVerb {
     private ExitCode list() {
         List<JsonNode> priorities = listed();
         if (priorities.isEmpty()) {
-            say("Every role has the priority 0, and no task is preemptible. 'moor priority set ROLE 10' changes one.");
+            say("All roles have priority 0 and no tasks are preemptible. Set a priority with 'moor priority set ROLE 10'.");
             return ExitCode.OK;
         }
         var table = new Table("ROLE", "PRIORITY", "PREEMPTIBLE");
@@ -73,14 +73,14 @@ final class PriorityVerb extends RoleVerb {
 
     private ExitCode set(String role, int wanted) {
         set(role, Json.object().put("priority", wanted).put("preemptible", preemptible));
-        say("Role '%s' has the priority %d%s."
+        say("Role '%s' now has priority %d%s."
                 .formatted(role, wanted, preemptible ? ", and its tasks are preemptible" : ""));
         return ExitCode.OK;
     }
 
     private ExitCode removed(String role) {
         remove(role);
-        say("Role '%s' has the priority of the role above it.".formatted(role));
+        say("Role '%s' now inherits its parent's priority.".formatted(role));
         return ExitCode.OK;
     }
 }

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "ps", description = "List what runs.")
+@Command(name = "ps", description = "List apps and batch jobs.")
 final class PsVerb extends AskingVerb {
     @Option(
             names = {"-t", "--tasks"},
-            description = "one line for each task, of every framework")
+            description = "list the tasks of all frameworks")
     private boolean tasks;
 
     PsVerb(Surroundings surroundings) {
@@ -43,7 +43,7 @@ final class PsVerb extends AskingVerb {
         jobs.forEach(job -> jobsJson.add(job.json()));
         answer(json);
         if (apps.isEmpty() && jobs.isEmpty()) {
-            say("Nothing runs. 'moor run FILE' starts a service or a batch job.");
+            say("Nothing is running. Start a service or batch job with 'moor run FILE'.");
         }
         if (!apps.isEmpty()) {
             say((Object) apps(apps));
@@ -82,7 +82,7 @@ final class PsVerb extends AskingVerb {
         others.forEach(task -> otherArray.add(task.json()));
         answer(json);
         if (list.isEmpty() && others.isEmpty()) {
-            say("No task runs.");
+            say("No tasks are running.");
         }
         if (!list.isEmpty()) {
             say((Object) table(list));

@@ -15,12 +15,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "quota",
-        description = "Show and set what roles are promised and what they may hold at most.",
+        description = "Manage resource guarantees and limits for roles.",
         footer = {
             "",
-            "list                    the quotas that are set, and what counts against them",
-            "set ROLE                in place of what it had: --guarantee cpus=4,mem=1024 --limit cpus=8",
-            "remove ROLE             the role is promised nothing and has no limit"
+            "list                    list quotas and their consumption",
+            "set ROLE                replace a role's quota: --guarantee cpus=4,mem=1024 --limit cpus=8",
+            "remove ROLE             remove a role's guarantee and limit"
         })
 final class QuotaVerb extends RoleVerb {
     enum Action {
@@ -36,20 +36,20 @@ final class QuotaVerb extends RoleVerb {
             names = "--guarantee",
             paramLabel = "NAME=AMOUNT",
             split = ",",
-            description = "of set: kept for the role when others are offered something")
+            description = "for set: resources held back for this role when making offers to others")
     private Map<String, Double> guarantees = new LinkedHashMap<>();
 
     @Option(
             names = "--limit",
             paramLabel = "NAME=AMOUNT",
             split = ",",
-            description = "of set: the role is offered no more than that in all")
+            description = "for set: maximum total resources for the role")
     private Map<String, Double> limits = new LinkedHashMap<>();
 
     @Option(
             names = "--force",
             description =
-                    "of set: also where the agents have less than is promised, or the role's tasks hold more than they may")
+                    "for set: apply even if guarantees exceed cluster capacity or the role is already over the limit")
     private boolean force;
 
     QuotaVerb(Surroundings surroundings) {
@@ -68,10 +68,10 @@ final class QuotaVerb extends RoleVerb {
     private ExitCode list() {
         List<JsonNode> quotas = listed();
         if (quotas.isEmpty()) {
-            say("No role has a quota. 'moor quota set ROLE --limit cpus=8' sets one.");
+            say("No quotas are set. Set one with 'moor quota set ROLE --limit cpus=8'.");
             return ExitCode.OK;
         }
-        var table = new Table("ROLE", "GUARANTEE", "LIMIT", "CONSUMED", "OF IT OFFERED");
+        var table = new Table("ROLE", "GUARANTEE", "LIMIT", "CONSUMED", "OFFERED");
         for (JsonNode quota : quotas) {
             table.row(
                     quota.path("role").asText(),
@@ -98,7 +98,7 @@ final class QuotaVerb extends RoleVerb {
     private ExitCode set(String wanted) {
         if (guarantees.isEmpty() && limits.isEmpty()) {
             throw wrong(
-                    action, "It takes --guarantee, --limit or both.", "%s --limit cpus=8,mem=4096".formatted(wanted));
+                    action, "Specify --guarantee, --limit or both.", "%s --limit cpus=8,mem=4096".formatted(wanted));
         }
         var body = Json.object().put("force", force);
         var promised = body.putObject("guarantees");
@@ -106,13 +106,13 @@ final class QuotaVerb extends RoleVerb {
         var most = body.putObject("limits");
         limits.forEach(most::put);
         set(wanted, body);
-        say("Role '%s' has its quota.".formatted(wanted));
+        say("Set the quota of role '%s'.".formatted(wanted));
         return ExitCode.OK;
     }
 
     private ExitCode removed(String wanted) {
         remove(wanted);
-        say("Role '%s' has no quota.".formatted(wanted));
+        say("Removed the quota of role '%s'.".formatted(wanted));
         return ExitCode.OK;
     }
 }

@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 
 /** Sets resources of an agent apart for a role, or undoes that. */
 abstract class ReserveVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "AGENT", description = "its id, the end of it (A1), or its host")
+    @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
-    @Parameters(index = "1", paramLabel = "ROLE", description = "for it and the roles below it")
+    @Parameters(index = "1", paramLabel = "ROLE", description = "role of the reservation; its descendants can also use it")
     private String role = "";
 
     @Parameters(index = "2", paramLabel = "RESOURCES", description = "such as 'cpus:2;mem:1024;disk:500'")
@@ -60,13 +60,13 @@ abstract class ReserveVerb extends AskingVerb {
             return value.get();
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "'moor %s' was called wrongly.".formatted(order()),
+                    "Invalid arguments for 'moor %s'.".formatted(order()),
                     String.valueOf(malformed.getMessage()),
                     "moor %s AGENT ROLE 'cpus:2;mem:1024'".formatted(order()));
         }
     }
 
-    @Command(name = "reserve", description = "Set resources of an agent apart for a role.")
+    @Command(name = "reserve", description = "Reserve an agent's resources for a role.")
     static final class Reserve extends ReserveVerb {
         Reserve(Surroundings surroundings) {
             super(surroundings);
@@ -101,7 +101,7 @@ abstract class ReserveVerb extends AskingVerb {
                             quota.path("consumed").path(limit.getKey()).asDouble();
                     if (consumed > limit.getValue().asDouble()) {
                         say(
-                                "Role '%s' is over its limit now: %s of %s are reserved or used, and %s is the limit. Beside what is reserved, the role is offered no more of it."
+                                "Role '%s' is now over its limit: %s %s reserved or allocated, with a limit of %s. The role will be offered no more of this resource beyond its reservations."
                                         .formatted(
                                                 owner,
                                                 QuotaVerb.plain(consumed),
@@ -115,7 +115,7 @@ abstract class ReserveVerb extends AskingVerb {
 
     @Command(
             name = "unreserve",
-            description = "Give resources back that were set apart for a role, to whomever they were for before.")
+            description = "Release reserved resources to their previous role or the unreserved pool.")
     static final class Unreserve extends ReserveVerb {
         Unreserve(Surroundings surroundings) {
             super(surroundings);
@@ -135,8 +135,8 @@ abstract class ReserveVerb extends AskingVerb {
         String done(Resources resources, String id) {
             var given = resources.unreserve();
             return given.special().isEmpty()
-                    ? "Agent '%s' has %s for everybody again.".formatted(id, given)
-                    : "Agent '%s' has %s again.".formatted(id, given);
+                    ? "Agent '%s' has unreserved %s.".formatted(id, given)
+                    : "Agent '%s' has restored the previous reservation: %s.".formatted(id, given);
         }
     }
 }

@@ -6,7 +6,7 @@ import io.moorage.cli.service.App;
 import io.moorage.cli.service.Services;
 import picocli.CommandLine.Command;
 
-@Command(name = "restart", description = "Replace all instances of an app by new ones, as its upgrade strategy says.")
+@Command(name = "restart", description = "Replace all instances of an app, following its upgrade strategy.")
 final class RestartVerb extends ChangingVerb {
     RestartVerb(Surroundings surroundings) {
         super(surroundings);

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "rm", description = "Remove an app and stop its tasks.")
 final class RmVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "an app")
+    @Parameters(paramLabel = "ID", description = "app ID")
     private String id = "";
 
     RmVerb(Surroundings surroundings) {
@@ -25,8 +25,8 @@ final class RmVerb extends AskingVerb {
         App app = new Lookup(services).app(id, "rm");
         Answer answer = services.remove(app.id())
                 .orFail(
-                        "The master did not remove '%s'.".formatted(app.id()),
-                        "'moor describe %s' shows it.".formatted(app.id()));
+                        "Cannot remove '%s'.".formatted(app.id()),
+                        "Inspect the app with 'moor describe %s'.".formatted(app.id()));
         answer(answer.json());
         int stopping = app.running() + app.staged();
         say("Removed %s%s.".formatted(app.id(), stopping == 0 ? "" : "; stopping " + Words.count(stopping, "task")));

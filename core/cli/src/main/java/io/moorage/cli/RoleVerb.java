@@ -17,7 +17,7 @@ abstract class RoleVerb extends AskingVerb {
     private final String plural;
     private final String path;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", description = "with all roles below it")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", description = "role name; includes its descendants")
     private Optional<String> role = Optional.empty();
 
     /**
@@ -34,18 +34,18 @@ abstract class RoleVerb extends AskingVerb {
 
     /** Those that are set. */
     final List<JsonNode> listed() {
-        Answer answer = master().get(path).orFail("Cannot list the %s.".formatted(plural), "'moor doctor' says more.");
+        Answer answer = master().get(path).orFail("Cannot list the %s.".formatted(plural), "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         return Json.elements(answer.json().path(plural));
     }
 
     final String role(Enum<?> action) {
-        return role.orElseThrow(() -> wrong(action, "It takes a role.", "ROLE"));
+        return role.orElseThrow(() -> wrong(action, "A role is required.", "ROLE"));
     }
 
     final FailedException wrong(Enum<?> action, String why, String example) {
         return FailedException.usage(
-                "'moor %s %s' was called wrongly.".formatted(name, action),
+                "Invalid arguments for 'moor %s %s'.".formatted(name, action),
                 why,
                 "moor %s %s %s".formatted(name, action, example));
     }
@@ -60,8 +60,8 @@ abstract class RoleVerb extends AskingVerb {
 
     private void answered(Answer answer, String deed, String of) {
         answer(answer.orFail(
-                        "The master did not %s the %s of role '%s'.".formatted(deed, name, of),
-                        "'moor %s list' shows what is set.".formatted(name))
+                        "Cannot %s the %s of role '%s'.".formatted(deed, name, of),
+                        "See the current settings with 'moor %s list'.".formatted(name))
                 .json());
     }
 }

@@ -15,6 +15,7 @@ import io.moorage.cli.service.FieldDiff;
 import io.moorage.cli.service.Following;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
+import io.moorage.cli.text.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,29 +30,30 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "run",
-        description = "Run what a file defines, and show how it starts.",
+        description = "Run the service or job defined in a file and follow its progress.",
         footer = {
             "",
-            "The shape of the file decides: 'schedule' or 'parents' is a job, 'tasks' or 'array' a batch, anything else a service.",
-            "A service that is there already is changed; fields that the file leaves out stay as they are."
+            "A file with 'schedule' or 'parents' is a cron job, with 'tasks' or 'array' a batch job, "
+                    + "otherwise a service.",
+            "An existing service is updated; fields omitted from the file keep their values."
         })
 final class RunVerb extends AskingVerb {
     @Parameters(paramLabel = "FILE", description = "a JSON file, or - for standard input")
     private String file = "";
 
-    @Option(names = "--detach", description = "do not wait for it to start")
+    @Option(names = "--detach", description = "submit and return without waiting")
     private boolean detach;
 
-    @Option(names = "--dry-run", description = "show what would change and whether it fits; change nothing")
+    @Option(names = "--dry-run", description = "preview the changes and check for capacity without applying anything")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "end a deployment of it that is under way")
+    @Option(names = "--force", description = "override a deployment in progress")
     private boolean force;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "give up waiting when nothing has happened for so long (default: ${DEFAULT-VALUE})")
+            description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 60;
 
     RunVerb(Surroundings surroundings) {
@@ -77,9 +79,9 @@ final class RunVerb extends AskingVerb {
     private ExitCode batch(JsonNode definition) {
         if (force) {
             throw FailedException.usage(
-                    "'--force' does not go with '%s'.".formatted(file),
-                    "It defines a batch job, which has no deployments.",
-                    "Run the same command without it.");
+                    "Cannot use '--force' with '%s'.".formatted(file),
+                    "The file defines a batch job, and batch jobs have no deployments.",
+                    "Retry without --force.");
         }
         var run = new BatchRun(this, master(), file);
         return dryRun ? run.dryRun(definition) : run.start(definition, detach, Duration.ofSeconds(timeoutSeconds));
@@ -92,27 +94,26 @@ final class RunVerb extends AskingVerb {
         try (var following = Following.of(master, id, this::say)) {
             Answer answer = current.isEmpty() ? services.create(definition) : services.update(id, definition, force);
             answer.orFail(
-                    "The master did not take '%s' from '%s'.".formatted(id, file),
+                    "Cannot deploy '%s' from '%s'.".formatted(id, file),
                     answer.conflict()
-                            ? "Wait for the deployment ('moor describe %s'), or end it with --force.".formatted(id)
-                            : "Mend the file and run the same command again.");
+                            ? "Wait for the current deployment ('moor describe %s'), or override it with --force.".formatted(id)
+                            : "Fix the file and retry.");
             say("%s %s.".formatted(current.isEmpty() ? "Created" : "Changed", id));
             if (never.isPresent()) {
                 throw FailedException.refused(
                         "'%s' cannot be placed on any agent.".formatted(id),
                         never.get(),
-                        "Lower what it asks for and run it again, or add a larger agent: it stays wanted and then starts. "
-                                + "'moor rm %s' removes it.".formatted(id));
+                        "Request fewer resources and retry, or add a larger agent and the app will start automatically. To remove it, run 'moor rm %s'.".formatted(id));
             }
             if (detach) {
                 answer(services.app(id).map(App::json).orElse(answer.json()));
-                say("'moor describe %s%s' says how it does.".formatted(id, sameMaster()));
+                say("Check progress with 'moor describe %s%s'.".formatted(id, sameMaster()));
                 return ExitCode.OK;
             }
             App app = following.until(id, Duration.ofSeconds(timeoutSeconds));
             answer(app.json());
-            say("%s runs: %d of %d instances%s."
-                    .formatted(id, app.running(), app.instances(), app.checked() ? ", healthy" : ""));
+            say("%s is running: %d of %s%s."
+                    .formatted(id, app.running(), Words.count(app.instances(), "instance"), app.checked() ? ", healthy" : ""));
             app.tasks().stream()
                     .filter(Task::running)
                     .flatMap(task -> task.url().stream())
@@ -143,26 +144,26 @@ final class RunVerb extends AskingVerb {
         diff.forEach(entry -> say("  %s %s: %s".formatted(entry.sign(), entry.path(), values(entry))));
         say(consequence(current, diff, wanted));
         notNow.ifPresent(
-                reason -> say(never.isPresent() ? "It could never be placed: " + reason : "It would wait: " + reason));
+                reason -> say(never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
         current.filter(app -> app.explanation().waiting() > 0)
                 .ifPresent(app -> app.explanation().sentences().forEach(this::say));
-        say("To do it: moor run %s%s".formatted(file, sameMaster()));
+        say("To apply: moor run %s%s".formatted(file, sameMaster()));
         return ExitCode.OK;
     }
 
     private static String consequence(Optional<App> current, List<FieldDiff.Entry> diff, JsonNode wanted) {
         int instances = wanted.path("instances").asInt(1);
         if (current.isEmpty()) {
-            return "This starts %d new.".formatted(instances);
+            return "Would start %s.".formatted(Words.count(instances, "instance"));
         }
         if (diff.isEmpty()) {
-            return "Nothing changes.";
+            return "No changes.";
         }
         if (FieldDiff.replaces(diff)) {
-            return "This replaces all %d that run.".formatted(current.get().running());
+            return "Would replace %s.".formatted(Words.count(current.get().running(), "running instance"));
         }
         int more = instances - current.get().instances();
-        return more > 0 ? "This starts %d more; the others stay.".formatted(more) : "This stops %d.".formatted(-more);
+        return more > 0 ? "Would start %d more; existing instances keep running.".formatted(more) : "Would stop %s.".formatted(Words.count(-more, "instance"));
     }
 
     private static String values(FieldDiff.Entry entry) {
@@ -186,28 +187,28 @@ final class RunVerb extends AskingVerb {
         String name = definition.path("name").asText();
         if (dryRun) {
             throw FailedException.usage(
-                    "Cannot say what '%s' would change.".formatted(file),
-                    "--dry-run is for services, and it defines a job.",
-                    "'moor jobs NAME' shows the job as it is.");
+                    "Cannot preview the changes in '%s'.".formatted(file),
+                    "The file defines a cron job, which --dry-run does not support.",
+                    "Show the current job with 'moor jobs NAME'.");
         }
         jobs.put(definition)
                 .orFail(
-                        "The master did not take job '%s' from '%s'.".formatted(name, file),
-                        "Mend the file and run the same command again.");
+                        "Cannot save job '%s' from '%s'.".formatted(name, file),
+                        "Fix the file and retry.");
         var job = jobs.get(name);
         answer(job.json());
-        say("Job '%s' is there. %s".formatted(name, String.join(" ", job.sentences())));
+        say("Saved job '%s'. %s".formatted(name, String.join(" ", job.sentences())));
         return ExitCode.OK;
     }
 
     private void requireService(JsonNode definition) {
         if (!definition.isObject() || !definition.path("id").isTextual()) {
             throw FailedException.usage(
-                    "'%s' defines nothing that moor can run.".formatted(file),
+                    "'%s' is not a service or job definition.".formatted(file),
                     definition.isArray()
-                            ? "It is a list; run takes one definition a file."
+                            ? "The file contains a list; 'moor run' accepts one definition per file."
                             : "A service is a JSON object with an \"id\", such as {\"id\": \"/web\", \"cmd\": \"...\"}.",
-                    definition.isArray() ? "Put each into a file of its own." : "Add an \"id\".");
+                    definition.isArray() ? "Put each definition in a separate file." : "Add an \"id\".");
         }
     }
 
@@ -218,12 +219,12 @@ final class RunVerb extends AskingVerb {
                     : Files.readString(Path.of(file));
         } catch (NoSuchFileException absent) {
             throw FailedException.usage(
-                    "There is no file '%s'.".formatted(file),
+                    "File '%s' does not exist.".formatted(file),
                     "Looked in %s.".formatted(Path.of("").toAbsolutePath()),
-                    "Name a JSON file that defines a service.");
+                    "Specify a JSON file that defines a service or job.");
         } catch (IOException unreadable) {
             throw FailedException.usage(
-                    "Cannot read '%s'.".formatted(file), unreadable.toString(), "Name a file that you may read.");
+                    "Cannot read '%s'.".formatted(file), unreadable.toString(), "Check the file's path and permissions.");
         }
     }
 

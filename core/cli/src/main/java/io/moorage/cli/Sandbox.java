@@ -23,7 +23,7 @@ record Sandbox(MasterClient master, String frameworkId, String taskId, Optional<
         return master.bytes(
                 path(file, offset) + (follow ? "&follow=true" : ""),
                 "Cannot read %s of task '%s'.".formatted(file, taskId),
-                "A sandbox is kept for a while after its task; 'moor ps --tasks' lists what runs.");
+                "Sandboxes are deleted some time after their tasks finish. List running tasks with 'moor ps --tasks'.");
     }
 
     /** All of a file, piece by piece as the master hands it out. */

@@ -10,9 +10,9 @@ import io.moorage.cli.service.Services;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "scale", description = "Change how many instances an app has.")
+@Command(name = "scale", description = "Set the number of instances of an app.")
 final class ScaleVerb extends ChangingVerb {
-    @Parameters(index = "1", paramLabel = "N", description = "how many")
+    @Parameters(index = "1", paramLabel = "N", description = "number of instances")
     private int instances;
 
     ScaleVerb(Surroundings surroundings) {
@@ -33,7 +33,7 @@ final class ScaleVerb extends ChangingVerb {
     ExitCode run() throws InterruptedException {
         if (instances < 0) {
             throw FailedException.usage(
-                    "Cannot scale to %d.".formatted(instances), "There is no fewer than none.", "Give 0 or more.");
+                    "Cannot scale to %d.".formatted(instances), "The instance count cannot be negative.", "Specify 0 or more.");
         }
         return super.run();
     }

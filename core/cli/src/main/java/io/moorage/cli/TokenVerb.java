@@ -22,15 +22,16 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "token",
-        description = "Issue, list and revoke the tokens by which people and frameworks say who they are.",
+        description = "Create, list and revoke authentication tokens for users and frameworks.",
         footer = {
             "",
-            "create NAME [--ttl 12h] [--role ROLE] [--read-only]    a token for NAME; it is printed once",
-            "list                                                   those that are valid, without what makes them so",
-            "revoke ID|NAME                                         one, or all of NAME; the next request is refused",
+            "create NAME [--ttl 12h] [--role ROLE] [--read-only]    create a token for NAME; it is printed only once",
+            "list                                                   list valid tokens, without their secrets",
+            "revoke ID|NAME                                         immediately revoke one token, or all tokens of NAME",
             "",
-            "moor sends MOOR_TOKEN, else what 'create --save' kept in ~/.moor/tokens for the same master.",
-            "Whoever can read the master's secret (DATA/secret, or --secret) needs no token here."
+            "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in "
+                    + "~/.moor/tokens for the master.",
+            "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
         })
 final class TokenVerb extends AskingVerb {
     private static final String ROOT = "/moorage/v1/tokens";
@@ -46,32 +47,32 @@ final class TokenVerb extends AskingVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "who it is for, or an id")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "principal name or token ID")
     private Optional<String> name = Optional.empty();
 
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "how long it is valid, as 30m, 12h or 7d (default: ${DEFAULT-VALUE}; at most 90d)")
+            description = "token lifetime, such as 30m, 12h or 7d (default: ${DEFAULT-VALUE}; at most 90d)")
     private String ttl = "12h";
 
     @Option(
             names = "--role",
             paramLabel = "ROLE",
             split = ",",
-            description = "confines it to this role and those below it")
+            description = "restrict the token to this role and its descendants")
     private List<String> roles = List.of();
 
-    @Option(names = "--read-only", description = "its bearer may look and change nothing")
+    @Option(names = "--read-only", description = "restrict the token to read-only requests")
     private boolean readOnly;
 
-    @Option(names = "--save", description = "keep it in ~/.moor/tokens for this master, and do not print it")
+    @Option(names = "--save", description = "save the token in ~/.moor/tokens for this master instead of printing it")
     private boolean save;
 
     @Option(
             names = "--secret",
             paramLabel = "FILE",
-            description = "the master's secret, if it is not where 'moor up' puts it")
+            description = "the master's secret file (default: the one created by 'moor up')")
     private Optional<Path> secret = Optional.empty();
 
     TokenVerb(Surroundings surroundings) {
@@ -100,9 +101,9 @@ final class TokenVerb extends AskingVerb {
                     .orElse(answer);
         } catch (IOException unusable) {
             throw FailedException.refused(
-                    "The master's secret cannot be used.",
+                    "Cannot load the master's secret.",
                     String.valueOf(unusable.getMessage()),
-                    "Name another file by --secret, or set MOOR_TOKEN.");
+                    "Specify another file with --secret, or set MOOR_TOKEN.");
         }
     }
 
@@ -121,11 +122,11 @@ final class TokenVerb extends AskingVerb {
         var within = body.putArray("roles");
         roles.forEach(within::add);
         var answer = ask(master -> master.post(ROOT, Optional.of(body)))
-                .orFail("No token was issued.", "'moor help token' says what it takes.");
+                .orFail("Cannot create the token.", "Run 'moor help token' for usage.");
         var token = answer.json().path("token").asText();
         if (save) {
             var file = Credential.save(master().address(), token, surroundings());
-            say("The token of '%s' is in '%s', and moor sends it to %s until %s."
+            say("Saved the token for '%s' in '%s'. moor will use it for %s until %s."
                     .formatted(
                             principal,
                             file,
@@ -139,14 +140,14 @@ final class TokenVerb extends AskingVerb {
     }
 
     private ExitCode list() {
-        var answer = ask(master -> master.get(ROOT)).orFail("Cannot list the tokens.", "'moor doctor' says more.");
+        var answer = ask(master -> master.get(ROOT)).orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         var tokens = Json.elements(answer.json().path("tokens"));
         if (tokens.isEmpty()) {
-            say("There is no token. 'moor token create NAME' issues one.");
+            say("No tokens. Create one with 'moor token create NAME'.");
             return ExitCode.OK;
         }
-        var table = new Table("ID", "NAME", "ROLES", "MAY", "EXPIRES");
+        var table = new Table("ID", "NAME", "ROLES", "ACCESS", "EXPIRES");
         for (var token : tokens) {
             var confined = Json.elements(token.path("roles")).stream()
                     .map(JsonNode::asText)
@@ -155,7 +156,7 @@ final class TokenVerb extends AskingVerb {
                     token.path("id").asText(),
                     token.path("principal").asText(),
                     confined.isEmpty() ? "all" : String.join(",", confined),
-                    token.path("readOnly").asBoolean() ? "look" : "change",
+                    token.path("readOnly").asBoolean() ? "read-only" : "read-write",
                     token.path("expiresAt").asText());
         }
         say((Object) table);
@@ -164,7 +165,7 @@ final class TokenVerb extends AskingVerb {
 
     private ExitCode revoke() {
         var wanted = named("revoke", "moor token revoke ann");
-        var known = ask(master -> master.get(ROOT)).orFail("Cannot look for the token.", "'moor doctor' says more.");
+        var known = ask(master -> master.get(ROOT)).orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
         var ids = Json.elements(known.json().path("tokens")).stream()
                 .filter(token -> wanted.equals(token.path("id").asText())
                         || wanted.equals(token.path("principal").asText()))
@@ -172,14 +173,14 @@ final class TokenVerb extends AskingVerb {
                 .toList();
         if (ids.isEmpty()) {
             throw FailedException.refused(
-                    "There is no token '%s'.".formatted(wanted),
-                    "It is neither the id of one nor the name of whom one is for, or it has expired.",
-                    "'moor token list' shows those that are valid.");
+                    "Token '%s' not found.".formatted(wanted),
+                    "No valid token has this ID or principal. It may have expired.",
+                    "List valid tokens with 'moor token list'.");
         }
         for (var id : ids) {
             ask(master -> master.delete(ROOT + MasterClient.path(id)))
-                    .orFail("Token '%s' was not revoked.".formatted(id), "'moor token list' shows what is left.");
-            say("Token '%s' is revoked.".formatted(id));
+                    .orFail("Cannot revoke token '%s'.".formatted(id), "List the remaining tokens with 'moor token list'.");
+            say("Revoked token '%s'.".formatted(id));
         }
         answer(Json.object().put("revoked", ids.size()));
         return ExitCode.OK;
@@ -187,6 +188,6 @@ final class TokenVerb extends AskingVerb {
 
     private String named(String verb, String example) {
         return name.orElseThrow(() -> FailedException.usage(
-                "'moor token %s' was called wrongly.".formatted(verb), "It takes a name.", example));
+                "Invalid arguments for 'moor token %s'.".formatted(verb), "A name is required.", example));
     }
 }

@@ -18,6 +18,6 @@ final class Ttl {
             };
         }
         throw FailedException.usage(
-                "'%s' is no time.".formatted(text), "A time is a number and a unit.", "--ttl 30m, 12h or 7d");
+                "Invalid duration '%s'.".formatted(text), "Expected a number followed by s, m, h or d.", "--ttl 30m, 12h or 7d");
     }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         description = "Start a master, agents and the bundled frameworks in one process.",
-        footer = {"", "It stops by Ctrl-C or 'moor down'. Tasks survive Ctrl-C and a crash; 'moor down' ends them too."
+        footer = {"", "Stop it with Ctrl-C or 'moor down'. Tasks survive Ctrl-C and crashes; 'moor down' also kills them."
         })
 final class UpVerb extends HostVerb {
     private static final int AGENTS_MAX = 64;
@@ -37,13 +37,13 @@ final class UpVerb extends HostVerb {
     @Option(
             names = "--agents",
             paramLabel = "N",
-            description = "how many agents share what this host has (default: ${DEFAULT-VALUE})")
+            description = "number of agents sharing this host's resources (default: ${DEFAULT-VALUE})")
     private int agents = 1;
 
-    @Option(names = "--detach", description = "go on in the background; return when it is ready")
+    @Option(names = "--detach", description = "run in the background; return when the cluster is ready")
     private boolean detach;
 
-    @Option(names = "--trial", description = "stop as soon as it is ready")
+    @Option(names = "--trial", description = "exit as soon as the cluster is ready")
     private boolean trial;
 
     @Mixin
@@ -62,8 +62,8 @@ final class UpVerb extends HostVerb {
         if (agents < 1 || agents > AGENTS_MAX) {
             throw FailedException.usage(
                     "Cannot start %d agents.".formatted(agents),
-                    "One host has 1 to %d.".formatted(AGENTS_MAX),
-                    "Give --agents N within that.");
+                    "A host can run 1 to %d agents.".formatted(AGENTS_MAX),
+                    "Set --agents to a value in that range.");
         }
         return detach ? inBackground(startedAt) : inForeground(startedAt);
     }
@@ -92,7 +92,7 @@ final class UpVerb extends HostVerb {
                 up,
                 up.ended(),
                 surroundings(),
-                () -> "Stopped. Tasks that ran go on; 'moor up' adopts them, 'moor down --data %s' ends them."
+                () -> "Stopped. Tasks keep running; recover them with 'moor up' or kill them with 'moor down --data %s'."
                         .formatted(data()));
         return ExitCode.OK;
     }
@@ -109,10 +109,10 @@ final class UpVerb extends HostVerb {
             throw FailedException.refused(
                     "Moorage did not start.",
                     (ended
-                                    ? "It ended with code %d. ".formatted(process.exitValue())
+                                    ? "The process exited with code %d. ".formatted(process.exitValue())
                                     : "It was not ready within %s. ".formatted(Words.duration(START_MAX)))
-                            + "Its log ends:\n" + Background.tail(files.log(), logBefore),
-                    "Mend what it names; the whole log is '%s'.".formatted(files.log()));
+                            + "Last lines of the log:\n" + Background.tail(files.log(), logBefore),
+                    "Fix the error above and retry. The full log is in '%s'.".formatted(files.log()));
         }
         String url = ready.get().address().url();
         answer(Json.object()
@@ -153,8 +153,8 @@ final class UpVerb extends HostVerb {
         Path data = data();
         say("Moorage is ready at %s after %s; data in '%s'."
                 .formatted(url, Words.duration(Duration.ofNanos(System.nanoTime() - startedAt)), data));
-        say("  moor run FILE    starts a service");
-        say("  moor ps          shows what runs");
-        say("  moor down        ends it all");
+        say("  moor run FILE    start a service");
+        say("  moor ps          list apps and batch jobs");
+        say("  moor down        stop the cluster and its tasks");
     }
 }

@@ -20,13 +20,13 @@ abstract class Verb implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "text (default) or json")
+            description = "output format: text (default) or json")
     private Output output = Output.text;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "this text")
+            description = "show this help")
     private boolean help;
 
     private final Surroundings surroundings;

@@ -6,7 +6,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.HostVersion;
 import picocli.CommandLine.Command;
 
-@Command(name = "version", description = "Say which version this is.")
+@Command(name = "version", description = "Print the Moorage version.")
 final class VersionVerb extends Verb {
     VersionVerb(Surroundings surroundings) {
         super(surroundings);

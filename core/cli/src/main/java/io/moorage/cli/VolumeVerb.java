@@ -14,13 +14,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "volume",
-        description = "Make, resize and wipe persistent volumes on the reserved disk of an agent.",
+        description = "Create, resize and destroy persistent volumes on an agent's reserved disk.",
         footer = {
             "",
-            "create AGENT ROLE ID    of disk that is reserved for the role: --size MIB --path data",
-            "grow AGENT ROLE ID      by disk that is reserved for the role: --by MIB",
-            "shrink AGENT ROLE ID    what it loses is reserved disk again: --by MIB",
-            "destroy AGENT ROLE ID   with all that is on it"
+            "create AGENT ROLE ID    create a volume from the role's reserved disk: --size MIB --path data",
+            "grow AGENT ROLE ID      add reserved disk to a volume: --by MIB",
+            "shrink AGENT ROLE ID    return part of a volume to the reservation: --by MIB",
+            "destroy AGENT ROLE ID   delete a volume and all its data"
         })
 final class VolumeVerb extends AskingVerb {
     enum Action {
@@ -33,25 +33,25 @@ final class VolumeVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.create;
 
-    @Parameters(index = "1", paramLabel = "AGENT", description = "its id, the end of it (A1), or its host")
+    @Parameters(index = "1", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
-    @Parameters(index = "2", paramLabel = "ROLE", description = "whose disk it is made of")
+    @Parameters(index = "2", paramLabel = "ROLE", description = "role for which the disk is reserved")
     private String role = "";
 
-    @Parameters(index = "3", paramLabel = "ID", description = "its name, the only one on the agent in its role")
+    @Parameters(index = "3", paramLabel = "ID", description = "volume ID, unique per agent and role")
     private String volume = "";
 
-    @Option(names = "--size", paramLabel = "MIB", description = "of create: how large it is")
+    @Option(names = "--size", paramLabel = "MIB", description = "for create: volume size")
     private Optional<Double> size = Optional.empty();
 
-    @Option(names = "--by", paramLabel = "MIB", description = "of grow and shrink: how much")
+    @Option(names = "--by", paramLabel = "MIB", description = "for grow and shrink: amount to add or remove")
     private Optional<Double> by = Optional.empty();
 
     @Option(
             names = "--path",
             paramLabel = "PATH",
-            description = "of create: where tasks see it, in their sandbox (default: ${DEFAULT-VALUE})")
+            description = "for create: path of the volume in the task sandbox (default: ${DEFAULT-VALUE})")
     private String path = "data";
 
     VolumeVerb(Surroundings surroundings) {
@@ -72,25 +72,25 @@ final class VolumeVerb extends AskingVerb {
         answer(answer.json());
         say(
                 switch (action) {
-                    case create -> "Agent '%s' has the volume '%s' for role '%s'.".formatted(id, volume, role);
-                    case grow -> "The volume '%s' has %s MiB more.".formatted(volume, Words.number(by()));
-                    case shrink -> "The volume '%s' has %s MiB less.".formatted(volume, Words.number(by()));
-                    case destroy -> "The volume '%s' is wiped.".formatted(volume);
+                    case create -> "Agent '%s' now has volume '%s' for role '%s'.".formatted(id, volume, role);
+                    case grow -> "Grew volume '%s' by %s MiB.".formatted(volume, Words.number(by()));
+                    case shrink -> "Shrank volume '%s' by %s MiB.".formatted(volume, Words.number(by()));
+                    case destroy -> "Destroyed volume '%s'.".formatted(volume);
                 });
         return ExitCode.OK;
     }
 
     private double size() {
-        return size.orElseThrow(() -> wrong("It takes a size.", "--size"));
+        return size.orElseThrow(() -> wrong("--size is required.", "--size"));
     }
 
     private double by() {
-        return by.orElseThrow(() -> wrong("It takes by how much.", "--by"));
+        return by.orElseThrow(() -> wrong("--by is required.", "--by"));
     }
 
     private FailedException wrong(String why, String option) {
         return FailedException.usage(
-                "'moor volume %s' was called wrongly.".formatted(action),
+                "Invalid arguments for 'moor volume %s'.".formatted(action),
                 why,
                 "moor volume %s %s %s %s %s 500".formatted(action, agent, role, volume, option));
     }

@@ -12,11 +12,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "weight",
-        description = "Show and set how much roles count beside their siblings.",
+        description = "Manage the fair-share weights of roles.",
         footer = {
             "",
-            "list                    the weights that are set; every other role has the weight 1",
-            "set ROLE WEIGHT         a role with the weight 2 gets twice what a sibling with the weight 1 gets"
+            "list                    list configured weights; all other roles have weight 1",
+            "set ROLE WEIGHT         set a weight; a role with weight 2 gets twice the share of a sibling with 1"
         })
 final class WeightVerb extends RoleVerb {
     enum Action {
@@ -27,7 +27,7 @@ final class WeightVerb extends RoleVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "WEIGHT", description = "a number above 0; 1 takes it away")
+    @Parameters(index = "2", arity = "0..1", paramLabel = "WEIGHT", description = "a positive number; 1 restores the default")
     private Optional<Double> weight = Optional.empty();
 
     WeightVerb(Surroundings surroundings) {
@@ -39,14 +39,14 @@ final class WeightVerb extends RoleVerb {
         return switch (action) {
             case list -> list();
             case set ->
-                set(role(action), weight.orElseThrow(() -> wrong(action, "It takes a role and a number.", "ROLE 2")));
+                set(role(action), weight.orElseThrow(() -> wrong(action, "A role and a weight are required.", "ROLE 2")));
         };
     }
 
     private ExitCode list() {
         List<JsonNode> weights = listed();
         if (weights.isEmpty()) {
-            say("Every role has the weight 1. 'moor weight set ROLE 2' changes one.");
+            say("All roles have weight 1. Set a weight with 'moor weight set ROLE 2'.");
             return ExitCode.OK;
         }
         var table = new Table("ROLE", "WEIGHT");
@@ -58,7 +58,7 @@ final class WeightVerb extends RoleVerb {
 
     private ExitCode set(String role, double wanted) {
         set(role, Json.object().put("weight", wanted));
-        say("Role '%s' has the weight %s.".formatted(role, wanted));
+        say("Role '%s' now has weight %s.".formatted(role, wanted));
         return ExitCode.OK;
     }
 }

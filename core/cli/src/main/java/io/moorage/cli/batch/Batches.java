@@ -16,7 +16,7 @@ public final class Batches {
     /** The job, a mark, the index, how often it was launched. */
     private static final Pattern TASK_ID = Pattern.compile("(?<job>.+)\\.\\w+\\.(?<index>\\d{1,9})\\.\\d{1,9}");
 
-    private static final String REMEDY = "'moor batch list' lists the jobs, 'moor plugin list' the frameworks.";
+    private static final String REMEDY = "Check the jobs with 'moor batch list' and the frameworks with 'moor plugin list'.";
 
     private final MasterClient master;
 
@@ -34,7 +34,7 @@ public final class Batches {
         if (answer.notFound()) {
             return List.of();
         }
-        answer.orFail("Cannot list the batch jobs.", "'moor doctor' says what is missing.");
+        answer.orFail("Cannot list the batch jobs.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(answer.json().path("jobs")).stream().map(Job::new).toList();
     }
 
@@ -95,9 +95,9 @@ public final class Batches {
         JsonNode result = results(id, "&limit=1&from=" + index).path("results").path(0);
         if (result.path("index").asInt(-1) != index || !result.has("taskId")) {
             throw FailedException.refused(
-                    "Task %d of batch job '%s' has written nothing.".formatted(index, id),
-                    result.path("index").asInt(-1) == index ? "It was not launched yet." : "The job has no such index.",
-                    "'moor batch results %s' lists its tasks.".formatted(id));
+                    "No logs for task %d of batch job '%s'.".formatted(index, id),
+                    result.path("index").asInt(-1) == index ? "The task has not been launched yet." : "The job has no such index.",
+                    "List the tasks with 'moor batch results %s'.".formatted(id));
         }
         return result;
     }
@@ -111,7 +111,7 @@ public final class Batches {
     /** Of the batch framework, as the master knows it. */
     public String frameworkId() {
         return master.get(ROOT)
-                .orFail("Cannot ask the batch framework.", "'moor doctor' says more.")
+                .orFail("Cannot query the batch framework.", "Run 'moor doctor' to diagnose the problem.")
                 .json()
                 .path("frameworkId")
                 .asText("");

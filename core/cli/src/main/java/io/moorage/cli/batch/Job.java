@@ -53,13 +53,13 @@ public record Job(JsonNode json) {
 
     /** One line that says how far it is. */
     public String progress() {
-        var text = new StringBuilder("%d of %d ended".formatted(ended(), tasks()));
+        var text = new StringBuilder("%d of %d done".formatted(ended(), tasks()));
         if (failed() > 0) {
             text.append(", %d failed".formatted(failed()));
         }
-        text.append(", %d under way".formatted(live()));
+        text.append(", %d active".formatted(live()));
         if (json.path("tasksPerSecond").asDouble() > 0) {
-            text.append(", %s a second"
+            text.append(", %s per second"
                     .formatted(Words.number(json.path("tasksPerSecond").asDouble())));
         }
         return text + (left().isEmpty() ? "" : ", %s left".formatted(left()));
@@ -70,7 +70,7 @@ public record Job(JsonNode json) {
         var lines = new ArrayList<>(List.of("%s: %s".formatted(id(), state()), "  " + progress()));
         why().forEach(why -> lines.add("  " + why));
         if (!lastFailures().isEmpty()) {
-            lines.add("Failed last:");
+            lines.add("Recent failures:");
             lastFailures().forEach(failure -> lines.add("  " + failure));
         }
         return lines;

@@ -69,10 +69,10 @@ public final class Progress {
 
     private static FailedException stuck(Job job, Duration patience) {
         return FailedException.refused(
-                "'%s' does not go on: %s.".formatted(job.id(), job.progress()),
-                "Nothing of it has been under way for %s. %s"
+                "'%s' is not making progress: %s.".formatted(job.id(), job.progress()),
+                "No tasks have been active for %s. %s"
                         .formatted(Words.duration(patience), String.join(" ", job.why())),
-                "It stays wanted and goes on when it can. 'moor batch status %s' says how it does; 'moor batch cancel %s' removes it."
+                "The job stays queued and will continue when possible. Check it with 'moor batch status %s', or remove it with 'moor batch cancel %s'."
                         .formatted(job.id(), job.id()));
     }
 }

@@ -35,8 +35,8 @@ public record Answer(String request, int status, JsonNode json, String text) {
             throw new FailedException(
                     ExitCode.UNREACHABLE,
                     what,
-                    "The master answers, but not this yet: " + reason(),
-                    "Run the same command again in a moment; 'moor doctor' says what it waits for.");
+                    "The master is not ready for this request: " + reason(),
+                    "Retry in a moment, or run 'moor doctor' to see what the master is waiting for.");
         }
         throw FailedException.refused(what, reason(), remedy);
     }
@@ -53,7 +53,7 @@ public record Answer(String request, int status, JsonNode json, String text) {
             message = json.isObject() || text.isBlank() || text.startsWith("<") ? "" : text.strip();
         }
         if (message.isEmpty()) {
-            message = "it answered %s with status %d".formatted(request, status);
+            message = "%s returned status %d".formatted(request, status);
         }
         return sentence(details.isEmpty() ? message : message + ": " + details);
     }

@@ -36,9 +36,9 @@ public final class Authorities {
         var known = fingerprints();
         if (known.isEmpty()) {
             throw FailedException.refused(
-                    "No master is believed here over https.",
-                    "'%s' holds no certificate of an authority.".formatted(folder()),
-                    "'moor cluster authority' on a master's host prints it; put it there as a file NAME.pem.");
+                    "Cannot verify the master's TLS certificate.",
+                    "'%s' contains no CA certificate.".formatted(folder()),
+                    "Run 'moor cluster authority' on a master host and save the output in that directory as NAME.pem.");
         }
         return known;
     }
@@ -55,9 +55,9 @@ public final class Authorities {
             return known;
         } catch (IOException | IllegalArgumentException unreadable) {
             throw FailedException.refused(
-                    "Cannot read what '%s' holds.".formatted(folder()),
+                    "Cannot read the CA certificates in '%s'.".formatted(folder()),
                     String.valueOf(unreadable.getMessage()),
-                    "Each of its files is a certificate, as 'moor cluster authority' prints it.");
+                    "Each file must be a certificate as printed by 'moor cluster authority'.");
         }
     }
 
@@ -69,9 +69,9 @@ public final class Authorities {
             return Files.writeString(file, Certificates.pem(authority));
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot keep the authority's certificate in '%s'.".formatted(file),
+                    "Cannot save the CA certificate to '%s'.".formatted(file),
                     broken.toString(),
-                    "Make the folder writable.");
+                    "Make the directory writable.");
         }
     }
 

@@ -49,9 +49,9 @@ public final class Credential {
             return Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot keep the token in '%s'.".formatted(file),
+                    "Cannot save the token to '%s'.".formatted(file),
                     broken.toString(),
-                    "Set %s to it instead.".formatted(VARIABLE));
+                    "Pass the token in %s instead.".formatted(VARIABLE));
         }
     }
 
@@ -68,10 +68,10 @@ public final class Credential {
             var permissions = Files.getPosixFilePermissions(file);
             if (!OWNER_ALONE.containsAll(permissions)) {
                 throw FailedException.refused(
-                        "'%s' holds tokens and is open to others (%s)."
+                        "Token file '%s' is accessible to other users (%s)."
                                 .formatted(file, PosixFilePermissions.toString(permissions)),
-                        "Whoever reads it may do what you may.",
-                        "Run 'chmod 600 %s', and revoke what others may have read: 'moor token list'.".formatted(file));
+                        "Anyone who can read the file can act as you.",
+                        "Run 'chmod 600 %s' and revoke any exposed tokens (see 'moor token list').".formatted(file));
             }
             return Files.readAllLines(file, StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

@@ -30,14 +30,14 @@ public record CurrentMaster(MasterAddress address, Path data) {
             throw FailedException.refused(
                     "Cannot read '%s'.".formatted(file),
                     unreadable.toString(),
-                    "Name the master by --master HOST:PORT.");
+                    "Specify the master with --master HOST:PORT.");
         }
         if (!VERSION.equals(properties.getProperty("version"))) {
             throw FailedException.refused(
                     "Cannot use '%s'.".formatted(file),
-                    "Its version is '%s', and this moor knows version %s."
+                    "The file has version '%s', but this moor supports version %s."
                             .formatted(properties.getProperty("version"), VERSION),
-                    "Name the master by --master HOST:PORT, or run 'moor up' again.");
+                    "Specify the master with --master HOST:PORT, or run 'moor up' again.");
         }
         return Optional.of(new CurrentMaster(
                 MasterAddress.parse(properties.getProperty("master", ""), file.toString()),
@@ -53,7 +53,7 @@ public record CurrentMaster(MasterAddress address, Path data) {
         try {
             Files.createDirectories(surroundings.moorHome());
             var text = new StringWriter();
-            properties.store(text, "The cluster that moor up started last.");
+            properties.store(text, "The cluster most recently started by moor up.");
             Path fresh = Files.writeString(file.resolveSibling("current.new"), text.toString());
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException broken) {

@@ -35,9 +35,9 @@ public final class Json {
         } catch (JsonProcessingException notJson) {
             var at = notJson.getLocation();
             throw FailedException.usage(
-                    "'%s' is not JSON.".formatted(file),
+                    "'%s' is not valid JSON.".formatted(file),
                     "Line %d, column %d: %s.".formatted(at.getLineNr(), at.getColumnNr(), notJson.getOriginalMessage()),
-                    "Mend it there and run the same command again.");
+                    "Fix the file and retry.");
         }
     }
 

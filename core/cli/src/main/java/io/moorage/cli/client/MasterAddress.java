@@ -60,10 +60,10 @@ public record MasterAddress(String host, int port, boolean secure) {
 
     private static FailedException malformed(String text, String from) {
         return FailedException.usage(
-                "'%s' from %s is no address.".formatted(text, from),
-                "An address is HOST:PORT, with a port from 0 to %d, and https:// before it if the master has a cluster secret."
+                "Invalid address '%s' in %s.".formatted(text, from),
+                "Expected HOST:PORT with a port from 0 to %d, prefixed with https:// if the master uses a cluster secret."
                         .formatted(PORT_MAX),
-                "Write it like 127.0.0.1:%d.".formatted(DEFAULT_PORT));
+                "Example: 127.0.0.1:%d".formatted(DEFAULT_PORT));
     }
 
     public String url() {

@@ -103,7 +103,7 @@ public final class MasterClient {
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
                 answer("GET " + path, connection)
-                        .orFail("Cannot follow events.", "'moor doctor' says what is missing.");
+                        .orFail("Cannot follow events.", "Run 'moor doctor' to diagnose the problem.");
             }
             return new EventStream(connection);
         } catch (IOException broken) {
@@ -210,33 +210,33 @@ public final class MasterClient {
 
     private FailedException unreachable(IOException broken) {
         String why = switch (broken) {
-            case java.net.ConnectException refused -> "Nothing listens on %s (from %s).".formatted(address, from);
+            case java.net.ConnectException refused -> "Nothing is listening on %s (from %s).".formatted(address, from);
             case java.net.UnknownHostException unknown ->
-                "No host is called '%s' (from %s).".formatted(address.host(), from);
+                "Unknown host '%s' (from %s).".formatted(address.host(), from);
             case java.net.SocketTimeoutException slow ->
-                "%s (from %s) did not answer within %d s."
+                "%s (from %s) did not respond within %d s."
                         .formatted(
                                 address,
                                 from,
                                 Duration.ofMillis(READ_MILLIS_MAX).toSeconds());
             case SSLException unbelievable ->
-                "%s (from %s) is not believed: %s. 'moor cluster authority' on its host prints a certificate for ~/.moor/authorities."
+                "Cannot establish a trusted connection to %s (from %s): %s. Run 'moor cluster authority' on that host and save the certificate in ~/.moor/authorities."
                         .formatted(address, from, unbelievable.getMessage());
             default ->
-                "The connection to %s (from %s) broke: %s.%s"
+                "The connection to %s (from %s) failed: %s.%s"
                         .formatted(
                                 address,
                                 from,
                                 broken.getMessage(),
                                 address.secure()
                                         ? ""
-                                        : " A master with a cluster secret is named as https://%s."
+                                        : " If the master uses a cluster secret, connect to https://%s."
                                                 .formatted(address.authority()));
         };
         return new FailedException(
                 ExitCode.UNREACHABLE,
-                "No master answers.",
+                "Cannot reach a master.",
                 why,
-                "Start one with 'moor up', or name another by --master HOST:PORT or MOOR_MASTER.");
+                "Start one with 'moor up', or specify another with --master HOST:PORT or MOOR_MASTER.");
     }
 }

@@ -23,9 +23,9 @@ public final class MasterSearch {
                         .believing(new Authorities(surroundings)))
                 .orElseThrow(() -> new FailedException(
                         ExitCode.UNREACHABLE,
-                        "There is no master to ask.",
-                        "--master is not given, %s is not set, and no 'moor up' ran here.".formatted(VARIABLE),
-                        "Start one with 'moor up', or name one: --master HOST:PORT."));
+                        "No master is configured.",
+                        "Neither --master nor %s is set, and 'moor up' has not been run here.".formatted(VARIABLE),
+                        "Start one with 'moor up', or specify one with --master HOST:PORT."));
     }
 
     /** Of several the first that answers; if none does, the first, so that the message names it. */

@@ -35,7 +35,7 @@ public final class Outage {
             try {
                 var answer = question.get();
                 if (told) {
-                    say.accept("  The master is back.");
+                    say.accept("  Reconnected to the master.");
                 }
                 return answer;
             } catch (FailedException failed) {
@@ -43,7 +43,7 @@ public final class Outage {
                     throw failed;
                 }
                 if (!told) {
-                    say.accept("  The master is away: " + failed.why());
+                    say.accept("  The master is unavailable: " + failed.why());
                     told = true;
                 }
                 LockSupport.parkNanos(LOOK_EVERY.toNanos());

@@ -19,7 +19,7 @@ public record Jobs(MasterClient master) {
     /** Each in a line: name, status, state, schedule, parents, and under {@code moorage.explain} the next slots and the last run. */
     public List<JsonNode> summary() {
         var answer = master.get(PREFIX + "/jobs/summary" + EXPLAINED)
-                .orFail("Cannot list the jobs.", "'moor plugin list' says whether the cron framework runs.");
+                .orFail("Cannot list the jobs.", "Check that the cron framework is running with 'moor plugin list'.");
         return Json.elements(answer.json().path("jobs"));
     }
 
@@ -41,9 +41,9 @@ public record Jobs(MasterClient master) {
     public Job get(String name) {
         return find(name)
                 .orElseThrow(() -> FailedException.refused(
-                        "There is no job '%s'.".formatted(name),
-                        "The cron framework does not know it, or does not run.",
-                        "'moor jobs' lists the jobs."));
+                        "Job '%s' not found.".formatted(name),
+                        "The job does not exist, or the cron framework is not running.",
+                        "List the jobs with 'moor jobs'."));
     }
 
     /** Creates it, or replaces the one of its name. */

@@ -29,7 +29,7 @@ public record OfferExplanation(JsonNode json) {
     }
 
     private static void add(List<String> lines, JsonNode claimant) {
-        lines.add("Framework '%s' in role '%s': share %s, weight %s, %s of %s before it, %s outstanding"
+        lines.add("Framework '%s' in role '%s': share %s, weight %s, %s of %s ahead of it, %s outstanding"
                 .formatted(
                         claimant.path("frameworkId").asText(),
                         claimant.path("role").asText(),
@@ -41,7 +41,7 @@ public record OfferExplanation(JsonNode json) {
         quotas(lines, claimant);
         var starved = claimant.path("starved");
         if (starved.isObject()) {
-            lines.add("  starved: '%s' has lacked some of its guarantee since %s; preempted for it: %s; %s"
+            lines.add("  starved: '%s' has been below its guarantee since %s; preempted for it: %s; %s"
                     .formatted(
                             starved.path("role").asText(),
                             starved.path("since").asText(),
@@ -68,7 +68,7 @@ public record OfferExplanation(JsonNode json) {
 
     private static void quotas(List<String> lines, JsonNode of) {
         Json.elements(of.path("quotas"))
-                .forEach(quota -> lines.add("  quota of '%s': guaranteed %s, limit %s, holds %s"
+                .forEach(quota -> lines.add("  quota of '%s': guarantee %s, limit %s, consumed %s"
                         .formatted(
                                 quota.path("role").asText(),
                                 amounts(quota.path("guarantees")),
@@ -91,7 +91,7 @@ public record OfferExplanation(JsonNode json) {
             lines.add("    " + example.path("sentence").asText());
             Json.elements(example.path("advice"))
                     .forEach(advice -> lines.add(
-                            "      to change it: " + advice.path("sentence").asText()));
+                            "      to fix: " + advice.path("sentence").asText()));
         });
     }
 

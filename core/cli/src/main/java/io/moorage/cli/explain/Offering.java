@@ -15,7 +15,7 @@ public record Offering(MasterClient master) {
 
     /** Frameworks of that id or name. */
     public List<String> frameworks(String idOrName) {
-        Answer state = master.get("/moorage/v1/state").orFail("Cannot read the state.", "'moor doctor' says more.");
+        Answer state = master.get("/moorage/v1/state").orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(state.json().path("frameworks")).stream()
                 .filter(framework -> framework.path("id").asText().equals(idOrName)
                         || framework.path("name").asText().equals(idOrName))
@@ -30,7 +30,7 @@ public record Offering(MasterClient master) {
      */
     public List<WaitingWork> work(String id, Optional<String> plugin) {
         var known = master.get("/moorage/v1/plugins")
-                .orFail("Cannot list the plugins.", "'moor doctor' says more.")
+                .orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
         return Json.elements(known.path("plugins")).stream()
                 .map(listed -> listed.path("id").asText())

@@ -27,9 +27,9 @@ public record WaitingWork(String plugin, JsonNode json) {
     public String restriction() {
         return switch (json.path("takes").asText()) {
             case "reserved" ->
-                "it takes only what is reserved for role '%s' (acceptedResourceRoles), and ports; 'moor reserve' reserves more"
+                "accepts only ports and resources reserved for role '%s' (acceptedResourceRoles); reserve more with 'moor reserve'"
                         .formatted(role());
-            case "unreserved" -> "it takes only what is not reserved (acceptedResourceRoles)";
+            case "unreserved" -> "accepts only unreserved resources (acceptedResourceRoles)";
             default -> "";
         };
     }
@@ -50,18 +50,18 @@ public record WaitingWork(String plugin, JsonNode json) {
         if (waiting() == 0) {
             return lines;
         }
-        lines.add("%s asked for, %s considered"
+        lines.add("%s requested, %s considered"
                 .formatted(
                         wantsText(), Words.count(json.path("offersConsidered").asInt(), "offer")));
         Json.elements(json.path("deciders"))
-                .forEach(decider -> lines.add("%s said no to %s: %s"
+                .forEach(decider -> lines.add("%s rejected %s: %s"
                         .formatted(
                                 decider.path("decider").asText(),
                                 Words.count(decider.path("offers").asInt(), "offer"),
                                 decider.path("reason").asText().toLowerCase(Locale.ROOT))));
         if (json.has("nearestMiss")) {
             lines.add(
-                    "nearest miss: " + json.path("nearestMiss").path("sentence").asText());
+                    "closest match: " + json.path("nearestMiss").path("sentence").asText());
         }
         return lines;
     }

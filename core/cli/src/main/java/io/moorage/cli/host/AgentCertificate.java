@@ -52,8 +52,8 @@ public final class AgentCertificate {
                 && !Certificates.fingerprint(known.get().authority()).equals(token.fingerprint())) {
             throw FailedException.refused(
                     "The agent in '%s' belongs to another cluster.".formatted(data),
-                    "Its certificate is of another authority than the one that the token names.",
-                    "Give it other --data, or empty that folder if the other cluster is no more.");
+                    "Its certificate was issued by a different CA than the one in the token.",
+                    "Use a different --data directory, or empty this one if the other cluster no longer exists.");
         }
         if (known.filter(held -> held.expires().isAfter(surroundings.clock().instant()))
                 .isEmpty()) {
@@ -112,8 +112,8 @@ public final class AgentCertificate {
 
     private FailedException unusable(IOException broken) {
         return FailedException.refused(
-                "The agent in '%s' has no certificate that it can use.".formatted(data),
+                "The agent in '%s' has no usable certificate.".formatted(data),
                 String.valueOf(broken.getMessage()),
-                "Mend what it names and run the same command again.");
+                "Fix the error above and retry.");
     }
 }

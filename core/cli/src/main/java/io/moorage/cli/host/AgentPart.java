@@ -85,9 +85,9 @@ final class AgentPart {
                     new HostView(() -> ContainerUsage.now()::of, fetcher::metrics, log));
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "The agent in '%s' cannot start.".formatted(data),
+                    "Cannot start the agent in '%s'.".formatted(data),
                     String.valueOf(broken.getMessage()),
-                    "Mend what it names and run the same command again.");
+                    "Fix the error above and retry.");
         }
     }
 
@@ -124,12 +124,12 @@ final class AgentPart {
             return ResourceText.over(Host.resources(data.resolve("work")), ResourceText.resources(said));
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot say what this host has.", broken.toString(), "Say it by --resources 'cpus:4;mem:2048'.");
+                    "Cannot detect host resources.", broken.toString(), "Specify them with --resources 'cpus:4;mem:2048'.");
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "--resources '%s' makes no sense.".formatted(said),
+                    "Invalid value for --resources: '%s'.".formatted(said),
                     String.valueOf(malformed.getMessage()),
-                    "Write it like 'cpus:4;mem:2048;ports:[31000-32000]'.");
+                    "Example: 'cpus:4;mem:2048;ports:[31000-32000]'");
         }
     }
 
@@ -138,9 +138,9 @@ final class AgentPart {
             return new TreeMap<>(ResourceText.attributes(said));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "--attributes '%s' makes no sense.".formatted(said),
+                    "Invalid value for --attributes: '%s'.".formatted(said),
                     String.valueOf(malformed.getMessage()),
-                    "Write it like 'rack:r1;zone:z'.");
+                    "Example: 'rack:r1;zone:z'");
         }
     }
 

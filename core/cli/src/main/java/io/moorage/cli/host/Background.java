@@ -54,7 +54,7 @@ public final class Background {
                     .start();
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot start in the background.", broken.toString(), "Run the same without --detach.");
+                    "Cannot start in the background.", broken.toString(), "Retry without --detach.");
         }
     }
 

@@ -62,7 +62,7 @@ public final class ConfigFile implements IDefaultValueProvider {
             throw FailedException.usage(
                     "Cannot read the config file '%s'.".formatted(file),
                     unreadable.toString(),
-                    "It is a properties file of flags without their dashes, such as http=127.0.0.1:5050.");
+                    "Provide a properties file of flags without the leading dashes, such as http=127.0.0.1:5050.");
         }
     }
 
@@ -76,10 +76,10 @@ public final class ConfigFile implements IDefaultValueProvider {
         unknown.removeAll(known);
         if (!unknown.isEmpty()) {
             throw FailedException.usage(
-                    "The config file '%s' says what 'moor %s' does not know: %s."
+                    "Config file '%s' has settings that 'moor %s' does not recognize: %s."
                             .formatted(file, spec.name(), String.join(", ", unknown)),
-                    "It knows: " + String.join(", ", known) + ".",
-                    "Mend or remove these lines.");
+                    "Valid settings: " + String.join(", ", known) + ".",
+                    "Fix or remove these lines.");
         }
     }
 

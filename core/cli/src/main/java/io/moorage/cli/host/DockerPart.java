@@ -37,7 +37,7 @@ final class DockerPart {
                     throw FailedException.refused(
                             "This agent cannot run Docker containers.",
                             absent.sentence(),
-                            "Start the engine, or use --runtime process or auto.");
+                            "Start the Docker engine, or use --runtime process or auto.");
                 }
                 yield Optional.of(start(data, ip));
             }

@@ -68,9 +68,9 @@ public final class Down {
         }
         if (!Files.isDirectory(files.masterData()) && files.agentDirectories().isEmpty()) {
             throw FailedException.refused(
-                    "'%s' was not removed.".formatted(data),
-                    "It holds neither a master's nor an agent's data, so it is not what 'moor up' made.",
-                    "Give the --data that up was given.");
+                    "Refusing to delete '%s'.".formatted(data),
+                    "The directory contains no master or agent data, so it was not created by 'moor up'.",
+                    "Pass the same --data as you passed to 'moor up'.");
         }
         try (Stream<Path> all = Files.walk(data)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
@@ -78,7 +78,7 @@ public final class Down {
             }
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "'%s' was removed in part only.".formatted(data), broken.toString(), "Remove the rest by hand.");
+                    "'%s' was only partly deleted.".formatted(data), broken.toString(), "Delete the remaining files manually.");
         }
     }
 }

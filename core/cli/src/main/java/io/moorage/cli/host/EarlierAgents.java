@@ -26,10 +26,10 @@ final class EarlierAgents {
                 .sum();
         if (running > 0) {
             throw FailedException.refused(
-                    "Cannot start %s on '%s'.".formatted(Words.count(wanted, "agent"), files.data()),
-                    "%s of %s, which would not be started, still %s."
-                            .formatted(Words.count(running, "task"), names(), running == 1 ? "runs" : "run"),
-                    "Start them again with --agents %d, or end their tasks by 'moor down --data %s' first."
+                    "Cannot start %s in '%s'.".formatted(Words.count(wanted, "agent"), files.data()),
+                    "%s %s still running on %s, which would not be started."
+                            .formatted(Words.count(running, "task"), running == 1 ? "is" : "are", names()),
+                    "Use --agents %d, or kill the tasks first with 'moor down --data %s'."
                             .formatted(number(), files.data()));
         }
     }
@@ -38,7 +38,7 @@ final class EarlierAgents {
     String sentence() {
         return folders.isEmpty()
                 ? ""
-                : "%s of an earlier up will be unreachable, and 'moor up --agents %d' has them back."
+                : "%s from a previous run will be unreachable. To restore all agents, use 'moor up --agents %d'."
                         .formatted(names(), number());
     }
 

@@ -15,9 +15,9 @@ public final class HostLog {
             return ProcessLog.into(file);
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "The log '%s' cannot be written.".formatted(file),
+                    "Cannot write log file '%s'.".formatted(file),
                     broken.toString(),
-                    "Give the process the right to, or another folder by --log-dir.");
+                    "Fix the permissions, or choose another directory with --log-dir.");
         }
     }
 }

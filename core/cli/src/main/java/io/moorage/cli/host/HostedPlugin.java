@@ -46,15 +46,15 @@ public final class HostedPlugin {
 
     private static void stop(PluginProcess process, Consumer<String> say) {
         process.close();
-        say.accept("The host has stopped; the tasks of its framework go on.");
+        say.accept("The plugin host has stopped; its framework's tasks keep running.");
         // A JVM that a signal ends exits with 128 and more, which reads like a crash.
         Runtime.getRuntime().halt(0);
     }
 
     private static FailedException failed(Path zip, String why) {
         return FailedException.refused(
-                "'%s' cannot be hosted here.".formatted(zip),
+                "Cannot host plugin '%s'.".formatted(zip),
                 why,
-                "Mend what it names; 'moor plugin list' shows what runs.");
+                "Fix the error above and retry. Check the plugins with 'moor plugin list'.");
     }
 }

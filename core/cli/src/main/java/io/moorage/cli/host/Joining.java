@@ -38,7 +38,7 @@ final class Joining {
             token = JoinToken.parse(text);
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "'moor agent join' was called wrongly.",
+                    "Invalid arguments for 'moor agent join'.",
                     String.valueOf(malformed.getMessage()),
                     "Copy the whole token: moor agent join TOKEN");
         }
@@ -72,7 +72,7 @@ final class Joining {
                                         Certificates.parse(
                                                 answer.get().path("authority").asText())));
                     }
-                    last = "%s does not lead yet.".formatted(master);
+                    last = "%s is not the leader yet.".formatted(master);
                 } catch (IOException unreachable) {
                     last = "%s: %s.".formatted(master, unreachable.getMessage());
                 }
@@ -81,9 +81,10 @@ final class Joining {
         }
         throw new FailedException(
                 ExitCode.UNREACHABLE,
-                "No master of the token answers.",
+                "Cannot reach any master listed in the token.",
                 last,
-                "See that one runs and that this host reaches it; 'moor cluster token --master HOST:PORT' names others.");
+                "Check that a master is running and reachable from this host, or create a token for other "
+                    + "addresses with 'moor cluster token --master HOST:PORT'.");
     }
 
     private Identity keep(Path file, Identity identity) {
@@ -91,7 +92,7 @@ final class Joining {
             identity.write(file);
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot keep the certificate in '%s'.".formatted(file), broken.toString(), "Make it writable.");
+                    "Cannot save the certificate to '%s'.".formatted(file), broken.toString(), "Make the path writable.");
         }
         new Authorities(surroundings).remember(identity.authority());
         return identity;
@@ -123,9 +124,9 @@ final class Joining {
                 return Optional.of(answer);
             }
             throw FailedException.refused(
-                    "The master at %s does not let this host join.".formatted(master),
-                    answer.path("message").asText("It answered %d.".formatted(status)),
-                    "Run 'moor cluster token' on its host for another token.");
+                    "The master at %s rejected the join request.".formatted(master),
+                    answer.path("message").asText("The master returned status %d.".formatted(status)),
+                    "Run 'moor cluster token' on the master's host to get a new token.");
         }
     }
 }

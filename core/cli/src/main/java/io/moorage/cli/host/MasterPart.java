@@ -43,10 +43,11 @@ final class MasterPart {
             return master;
         } catch (IOException | IllegalArgumentException broken) {
             throw FailedException.refused(
-                    "The master cannot start on %s:%d."
+                    "Cannot start the master on %s:%d."
                             .formatted(flags.http().host(), flags.http().port()),
                     String.valueOf(broken.getMessage()),
-                    "Mend what it names; another port is given by --http HOST:PORT, another folder by --data DIR.");
+                    "Fix the error above and retry. Use --http HOST:PORT to change the port or --data DIR to "
+                    + "change the directory.");
         }
     }
 

@@ -39,8 +39,8 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
     /** Once it is closed. */
     public String farewell() {
         return agent.image().gone()
-                ? "The agent has stopped, and nothing that it ran is left."
-                : "The agent has stopped; its tasks go on.";
+                ? "The agent has stopped; none of its tasks remain."
+                : "The agent has stopped; its tasks keep running.";
     }
 
     public int port() {

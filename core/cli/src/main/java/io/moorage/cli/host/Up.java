@@ -94,10 +94,10 @@ public final class Up implements AutoCloseable {
                 .filter(record -> record.pid() != ProcessHandle.current().pid())
                 .ifPresent(record -> {
                     throw FailedException.refused(
-                            "Moorage runs already: process %d at %s, data in '%s'."
+                            "Moorage is already running: process %d at %s, data in '%s'."
                                     .formatted(record.pid(), record.address().url(), files.data()),
-                            "Two cannot share one data folder.",
-                            "Use it as it is, end it by 'moor down --data %s', or give this one other --data and --http."
+                            "Two clusters cannot share a data directory.",
+                            "Use the running cluster, stop it with 'moor down --data %s', or choose a different --data and --http."
                                     .formatted(files.data()));
                 });
     }
@@ -157,7 +157,7 @@ public final class Up implements AutoCloseable {
         try (gone) {
             gone.ended().get(READY_MAX.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException runsOn) {
-            throw notReady("The agent in '%s' was marked gone, and its tasks have not ended.".formatted(data));
+            throw notReady("The agent in '%s' was marked gone, but its tasks are still running.".formatted(data));
         }
         new LeftTasks(data).end(); // none is left, but their keeper
         try {
@@ -167,7 +167,7 @@ public final class Up implements AutoCloseable {
         }
         surroundings
                 .err()
-                .println("moor: the agent in '%s' was marked gone. A new one takes its place; what it had lies in '%s'."
+                .println("moor: the agent in '%s' was marked gone. Starting a new agent; the old data was moved to '%s'."
                         .formatted(data, aside));
     }
 
@@ -180,7 +180,7 @@ public final class Up implements AutoCloseable {
             throw notReady(String.valueOf(ended.getMessage()));
         } catch (TimeoutException slow) {
             Answer answer = client().get("/moorage/v1/ready");
-            throw notReady("After %s it is %s".formatted(Words.duration(READY_MAX), answer.reason()));
+            throw notReady("Status after %s: %s".formatted(Words.duration(READY_MAX), answer.reason()));
         }
     }
 
@@ -245,7 +245,7 @@ public final class Up implements AutoCloseable {
 
     private FailedException notReady(String why) {
         close();
-        return FailedException.refused("Moorage did not become ready.", why, "The lines above say more.");
+        return FailedException.refused("Moorage did not become ready.", why, "See the log output above.");
     }
 
     /** Its master may ask who this is; it has the secret at hand. */
@@ -279,7 +279,7 @@ public final class Up implements AutoCloseable {
         }
         return "%s: %s, %s still running."
                 .formatted(
-                        crashed ? "Recovered after it had ended without being stopped" : "Found again",
+                        crashed ? "Recovered after an unclean shutdown" : "Restored",
                         Words.count(apps.size(), "app"),
                         Words.count(running, "task"));
     }
@@ -303,7 +303,7 @@ public final class Up implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception broken) {
-                surroundings.err().println("moor: a part did not stop cleanly: " + broken);
+                surroundings.err().println("moor: a component did not stop cleanly: " + broken);
             }
         }
         files.remove();

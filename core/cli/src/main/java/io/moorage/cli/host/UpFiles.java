@@ -99,9 +99,9 @@ public record UpFiles(Path data) {
         if (!VERSION.equals(properties.getProperty("version"))) {
             throw FailedException.refused(
                     "Cannot use the data in '%s'.".formatted(data),
-                    "'%s' has version '%s', and this moor knows version %s."
+                    "'%s' has version '%s', but this moor supports version %s."
                             .formatted(properties(), properties.getProperty("version"), VERSION),
-                    "Use the moor that wrote it, or another --data.");
+                    "Use the moor version that wrote the data, or a different --data directory.");
         }
         return Optional.of(new Record(
                 Long.parseLong(properties.getProperty("pid", "0")),
@@ -129,7 +129,7 @@ public record UpFiles(Path data) {
         properties.setProperty("recovered", record.recovered());
         try {
             var text = new StringWriter();
-            properties.store(text, "The last 'moor up' on this data.");
+            properties.store(text, "The most recent 'moor up' in this data directory.");
             replace(properties(), text.toString());
             replace(pid(), record.pid() + "\n");
         } catch (IOException broken) {

@@ -82,16 +82,16 @@ public final class MesosArguments {
     private void refuseUnknown(String name) {
         if (name.indexOf('_') > 0) {
             throw FailedException.usage(
-                    "'moor %s' knows no flag '--%s'.".formatted(verb, name),
-                    "It is none of ours, and none of Mesos' that there is a word on.",
-                    "Leave it out; docs/mesos-flags.md has all of Mesos' flags.");
+                    "'moor %s' has no flag '--%s'.".formatted(verb, name),
+                    "It is neither a Moorage flag nor a recognized Mesos flag.",
+                    "Remove the flag. See docs/mesos-flags.md for the Mesos flags.");
         }
     }
 
     private void say(MesosFlag flag, String value) {
         if (said.put(flag.name(), value) != null) {
             throw FailedException.usage(
-                    "--%s was given twice.".formatted(flag.name()), "Only one can count.", "Leave one out.");
+                    "--%s was given twice.".formatted(flag.name()), "The flag can be set only once.", "Remove the duplicate.");
         }
     }
 
@@ -141,7 +141,7 @@ public final class MesosArguments {
                 }
             }
             case Fate.Idle idle ->
-                surroundings.err().printf("moor: --%s means nothing here: %s.%n", flag.name(), flag.words());
+                surroundings.err().printf("moor: ignoring --%s: %s.%n", flag.name(), flag.words());
             case Fate.Refused refused -> throw refused(flag);
         }
     }
@@ -151,9 +151,9 @@ public final class MesosArguments {
             return kind.ours(kind.resolved(value));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "--%s=%s cannot be used.".formatted(flag.name(), value),
+                    "Invalid value for --%s: '%s'.".formatted(flag.name(), value),
                     sentence(String.valueOf(malformed.getMessage())),
-                    "Mend it, or leave the flag out.");
+                    "Fix the value or omit the flag.");
         }
     }
 
@@ -163,11 +163,11 @@ public final class MesosArguments {
 
     private FailedException refused(MesosFlag flag) {
         var instead = flag.fate() instanceof Fate.Only only
-                ? "Give %s, or leave the flag out.".formatted(String.join(" or ", only.values()))
-                : "Leave the flag out, and the variable %s%s."
+                ? "Use %s, or omit the flag.".formatted(String.join(" or ", only.values()))
+                : "Remove the flag and unset %s%s."
                         .formatted(VARIABLE, flag.name().toUpperCase(Locale.ROOT));
         return FailedException.usage(
-                "'moor %s' cannot do what --%s asks for.".formatted(verb, flag.name()),
+                "'moor %s' does not support this use of --%s.".formatted(verb, flag.name()),
                 sentence(flag.words()),
                 instead);
     }

@@ -46,7 +46,7 @@ record MesosFlag(String who, List<String> names, boolean isSwitch, Fate fate, St
         var columns = Stream.of(row.split(" \\| ", 4)).map(String::strip).toList();
         if (columns.size() != 4) {
             throw new IllegalArgumentException(
-                    "The table of Mesos' flags has a row of %d columns: %s".formatted(columns.size(), row));
+                    "The Mesos flag table has a row with %d columns: %s".formatted(columns.size(), row));
         }
         var names = new ArrayList<String>();
         for (var name : columns.get(1).split(", ", -1)) {
@@ -63,7 +63,7 @@ record MesosFlag(String who, List<String> names, boolean isSwitch, Fate fate, St
                 new Fate.Only(Arrays.asList(text.substring("only ".length()).split(", ", -1)));
             case "idle" -> new Fate.Idle();
             case "refused" -> new Fate.Refused();
-            default -> throw new IllegalArgumentException("No flag of Mesos' has the fate '%s'.".formatted(text));
+            default -> throw new IllegalArgumentException("Unknown handling '%s' in the Mesos flag table.".formatted(text));
         };
     }
 

@@ -18,7 +18,7 @@ public final class MesosFlags {
         for (var flag : flags) {
             for (var name : flag.names()) {
                 if (byName.put(name, flag) != null) {
-                    throw new IllegalStateException("The table of Mesos' flags has '%s' twice.".formatted(name));
+                    throw new IllegalStateException("The Mesos flag table lists '%s' twice.".formatted(name));
                 }
             }
         }
@@ -32,7 +32,7 @@ public final class MesosFlags {
     private static List<MesosFlag> rows() {
         try (var in = MesosFlags.class.getResourceAsStream(TABLE)) {
             if (in == null) {
-                throw new IllegalStateException("There is no '%s' beside the classes.".formatted(TABLE));
+                throw new IllegalStateException("Resource '%s' is missing from the classpath.".formatted(TABLE));
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

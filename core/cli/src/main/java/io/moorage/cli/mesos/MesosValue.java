@@ -40,7 +40,7 @@ enum MesosValue {
         String ours(String said) {
             if (said.startsWith("zk://")) {
                 throw new IllegalArgumentException(
-                        "no ZooKeeper is asked where the master is: write --master=HOST:5050, and all of them with commas between if there are several");
+                        "ZooKeeper discovery is not supported: use --master=HOST:5050, with commas between multiple masters");
             }
             return said;
         }
@@ -58,7 +58,7 @@ enum MesosValue {
         String ours(String said) {
             var all = Set.copyOf(Arrays.asList(said.split("\\s*,\\s*", -1)));
             if (!Set.of("mesos", "docker").containsAll(all)) {
-                throw new IllegalArgumentException("there are mesos and docker");
+                throw new IllegalArgumentException("the supported containerizers are mesos and docker");
             }
             return all.size() == 2 ? "auto" : all.contains("mesos") ? "process" : "docker";
         }
@@ -77,7 +77,7 @@ enum MesosValue {
                                 fault.at("/region/name").asText(),
                                 fault.at("/zone/name").asText());
             } catch (JsonProcessingException malformed) {
-                throw new IllegalArgumentException("it is no JSON: " + malformed.getOriginalMessage(), malformed);
+                throw new IllegalArgumentException("invalid JSON: " + malformed.getOriginalMessage(), malformed);
             }
         }
     };
@@ -99,12 +99,12 @@ enum MesosValue {
         }
         try {
             if (Files.size(Path.of(file)) > BYTES_MAX) {
-                throw new IllegalArgumentException("the file '%s' has more than 1 MB".formatted(file));
+                throw new IllegalArgumentException("file '%s' is larger than 1 MB".formatted(file));
             }
             return Files.readString(Path.of(file)).strip();
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(
-                    "the file '%s' cannot be read: %s".formatted(file, unreadable), unreadable);
+                    "cannot read file '%s': %s".formatted(file, unreadable), unreadable);
         }
     }
 }

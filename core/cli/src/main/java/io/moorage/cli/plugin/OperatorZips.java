@@ -40,7 +40,7 @@ public record OperatorZips(Path folder) {
                     Files.deleteIfExists(file);
                 } catch (IOException e) {
                     throw FailedException.refused(
-                            "Cannot remove '%s' again.".formatted(file), e.toString(), "Remove it, or it is loaded.");
+                            "Cannot clean up '%s'.".formatted(file), e.toString(), "Delete the file manually, or the master will load it.");
                 }
             }
         }
@@ -56,10 +56,11 @@ public record OperatorZips(Path folder) {
                         () -> FailedException.refused(
                                 "Cannot copy the zip to the master at %s.".formatted(master),
                                 data.map(dir ->
-                                                "'%s' is not its data: its ports.json tells another port, or is not there."
+                                                "'%s' is not that master's data directory: ports.json is missing or lists a different port."
                                                         .formatted(dir))
-                                        .orElse("It is not the one that 'moor up' started last on this host."),
-                                "Run this on the master's own host, with --data DIR of its 'moor up' or 'moor master'; zips are never sent over the network."));
+                                        .orElse("That master was not started by the most recent 'moor up' on this host."),
+                                "Run this on the master's host and pass its data directory with --data DIR; zips are never "
+                    + "sent over the network."));
     }
 
     private static Optional<Integer> port(Path dir) {
@@ -96,13 +97,13 @@ public record OperatorZips(Path folder) {
         } catch (NoSuchFileException none) {
             throw FailedException.refused(
                     "Cannot install '%s'.".formatted(file),
-                    "There is no file '%s'.".formatted(none.getFile()),
-                    "Name a plugin's zip.");
+                    "File '%s' does not exist.".formatted(none.getFile()),
+                    "Specify a plugin zip file.");
         } catch (IOException e) {
             throw FailedException.refused(
                     "Cannot copy '%s' to '%s'.".formatted(file, folder),
                     e.toString(),
-                    "Look whether it is a file, and whether the disk has room.");
+                    "Check that the source is a regular file and that the disk has free space.");
         }
     }
 

@@ -40,12 +40,12 @@ public final class AgentResources {
                         .isPresent());
         return its.find(amounts)
                 .orElseThrow(() -> FailedException.refused(
-                        "Cannot do that on agent '%s'.".formatted(id),
+                        "Cannot change the resources of agent '%s'.".formatted(id),
                         its.isEmpty()
-                                ? "Nothing is reserved for role '%s' there but what its configuration says or volumes hold."
+                                ? "Role '%s' has no reservations on the agent other than static reservations and volumes."
                                         .formatted(role)
-                                : "Reserved for role '%s' are %s there.".formatted(role, its),
-                        "'moor agents -o json' shows what it has."));
+                                : "Reservations of role '%s' on the agent: %s.".formatted(role, its),
+                        "Inspect the agent's resources with 'moor agents -o json'."));
     }
 
     /** A volume of disk that is reserved for the role, of one reservation if there are several. */
@@ -56,7 +56,7 @@ public final class AgentResources {
                         && !resource.kind().persistent()
                         && resource.value() instanceof Scalar free
                         && free.thousandths() >= size.thousandths(),
-                "No %s MiB of disk are reserved for role '%s' there.".formatted(size, role),
+                "The agent does not have %s MiB of disk reserved for role '%s'.".formatted(size, role),
                 "moor reserve %s %s disk:%s".formatted(id, role, size));
         var mounted = new Disk(
                 Optional.of(new Disk.Persistence(volume, Optional.empty())),
@@ -90,8 +90,8 @@ public final class AgentResources {
                                 .flatMap(Disk::persistence)
                                 .filter(name -> name.id().equals(volume))
                                 .isPresent(),
-                "It has no volume '%s' of role '%s'.".formatted(volume, role),
-                "'moor agents -o json' shows what it has.");
+                "The agent has no volume '%s' for role '%s'.".formatted(volume, role),
+                "Inspect the agent's resources with 'moor agents -o json'.");
     }
 
     private static boolean isOf(Resource resource, String role) {
@@ -110,6 +110,6 @@ public final class AgentResources {
         return has().special().stream()
                 .filter(wanted)
                 .findFirst()
-                .orElseThrow(() -> FailedException.refused("Cannot do that on agent '%s'.".formatted(id), why, remedy));
+                .orElseThrow(() -> FailedException.refused("Cannot change the resources of agent '%s'.".formatted(id), why, remedy));
     }
 }

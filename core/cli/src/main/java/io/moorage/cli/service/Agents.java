@@ -21,13 +21,13 @@ public final class Agents {
 
     public JsonNode all() {
         return master.get(ROOT)
-                .orFail("Cannot list the agents.", "'moor doctor' says more.")
+                .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
     }
 
     public JsonNode one(String id) {
         return master.get(ROOT + MasterClient.path(id))
-                .orFail("Cannot show agent '%s'.".formatted(id), "'moor agents' lists them.")
+                .orFail("Cannot show agent '%s'.".formatted(id), "List the agents with 'moor agents'.")
                 .json();
     }
 
@@ -41,15 +41,15 @@ public final class Agents {
         }
         throw FailedException.refused(
                 found.isEmpty()
-                        ? "There is no agent '%s'.".formatted(said)
-                        : "'%s' is more than one agent.".formatted(said),
+                        ? "Agent '%s' not found.".formatted(said)
+                        : "'%s' matches more than one agent.".formatted(said),
                 found.isEmpty()
-                        ? "None has this id or host."
-                        : "These are meant: %s."
+                        ? "No agent has this ID or hostname."
+                        : "Matches: %s."
                                 .formatted(found.stream()
                                         .map(agent -> agent.path("id").asText())
                                         .collect(Collectors.joining(", "))),
-                "'moor agents' lists them.");
+                "List the agents with 'moor agents'.");
     }
 
     private static boolean isMeant(JsonNode agent, String said) {
@@ -63,7 +63,7 @@ public final class Agents {
     public Answer decide(String id, String verb, Optional<JsonNode> body) {
         return master.post(ROOT + MasterClient.path(id, verb), body)
                 .orFail(
-                        "The master did not %s agent '%s'.".formatted(verb, id),
-                        "'moor agents' shows how the agents are.");
+                        "The '%s' request for agent '%s' failed.".formatted(verb, id),
+                        "Check the agent's status with 'moor agents'.");
     }
 }

@@ -64,7 +64,7 @@ public record Cluster(List<Agent> agents) {
     }
 
     public static Cluster read(MasterClient master) {
-        Answer state = master.get("/moorage/v1/state").orFail("Cannot read the state.", "'moor doctor' says more.");
+        Answer state = master.get("/moorage/v1/state").orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
         var kinds = new HashMap<String, Resources>();
         Answer known = master.get("/moorage/v1/agents");
         if (known.ok()) {
@@ -92,7 +92,7 @@ public record Cluster(List<Agent> agents) {
 
     /** Why no agent has room for one instance now; empty if one has. */
     public Optional<String> doesNotFitNow(JsonNode app) {
-        return missing(app, "has free", (agent, resource) -> agent.free(resource, app));
+        return missing(app, "currently has only", (agent, resource) -> agent.free(resource, app));
     }
 
     private interface Amount {
@@ -101,7 +101,7 @@ public record Cluster(List<Agent> agents) {
 
     private Optional<String> missing(JsonNode app, String has, Amount amount) {
         if (agents.isEmpty()) {
-            return Optional.of("No agent is registered.");
+            return Optional.of("No agents are registered.");
         }
         var reasons = new ArrayList<String>();
         for (Agent agent : agents) {

@@ -46,7 +46,7 @@ public record Explanation(JsonNode json) {
         }
 
         public String sentence() {
-            return "%s on %s ended: %s%s"
+            return "%s on %s exited: %s%s"
                     .formatted(Task.name(taskId()), host(), how(), message().isEmpty() ? "." : ". " + message());
         }
     }

@@ -71,9 +71,9 @@ public final class Following implements AutoCloseable {
         while (true) {
             App app = outage.bridge(() -> services.app(appId)
                     .orElseThrow(() -> FailedException.refused(
-                            "'%s' is gone.".formatted(appId),
-                            "Somebody removed it while we waited.",
-                            "'moor ps' lists what is there.")));
+                            "'%s' no longer exists.".formatted(appId),
+                            "The app was removed while this command was waiting.",
+                            "List the apps with 'moor ps'.")));
             if (tell(app)) {
                 changedAt = System.nanoTime();
             }
@@ -148,18 +148,18 @@ public final class Following implements AutoCloseable {
         return FailedException.refused(
                 "'%s' keeps failing.".formatted(app.id()),
                 app.explanation().exits().isEmpty()
-                        ? "Its tasks end as soon as they start."
+                        ? "Its tasks exit right after starting."
                         : app.explanation().exits().getFirst().sentence(),
-                "'moor logs %s --stderr' shows what it wrote, 'moor describe %s' when the next try is; it stays until 'moor rm %s'."
+                "Read the output with 'moor logs %s --stderr' and see the next retry with 'moor describe %s'. Retries continue until you run 'moor rm %s'."
                         .formatted(app.id(), app.id(), app.id()));
     }
 
     private static FailedException stuck(App app, Duration patience) {
         List<String> sentences = app.explanation().sentences();
         return FailedException.refused(
-                "'%s' is not there yet: %d of %d run.".formatted(app.id(), app.running(), app.instances()),
-                "Nothing has happened for %s. ".formatted(Words.duration(patience)) + String.join(" ", sentences),
-                "It stays wanted and starts when it can. 'moor explain %s' says why it waits; 'moor rm %s' removes it."
+                "Timed out waiting for '%s': %d of %d running.".formatted(app.id(), app.running(), app.instances()),
+                "No progress for %s. ".formatted(Words.duration(patience)) + String.join(" ", sentences),
+                "The app will start when possible. Run 'moor explain %s' to see why it is waiting, or 'moor rm %s' to remove it."
                         .formatted(app.id(), app.id()));
     }
 

@@ -107,9 +107,9 @@ public final class Lookup {
             case Target.ATask found ->
                 throw FailedException.refused(
                         "Cannot %s '%s'.".formatted(verb, id),
-                        "It is a task of app '%s', and %s is for apps."
+                        "It is a task of app '%s', and %s applies only to apps."
                                 .formatted(found.task().appId(), verb),
-                        "'moor %s %s', or 'moor kill %s' for this one task."
+                        "Use 'moor %s %s' for the app, or 'moor kill %s' for this task."
                                 .formatted(
                                         verb, found.task().appId(), found.task().name()));
             case Target.AJob other -> throw noApp(id, verb, other);
@@ -121,11 +121,11 @@ public final class Lookup {
     private static FailedException noApp(String id, String verb, Target target) {
         return FailedException.refused(
                 "Cannot %s '%s'.".formatted(verb, id),
-                "It is no app, but a %s.".formatted(describe(target)),
+                "Expected an app, but found %s.".formatted(describe(target)),
                 switch (target) {
-                    case Target.AJob job -> "'moor jobs %s --help' says what can be done with it.".formatted(id);
-                    case Target.ABatch batch -> "'moor batch --help' says what can be done with it.";
-                    default -> "'moor ps' lists the apps.";
+                    case Target.AJob job -> "Run 'moor jobs %s --help' for the available actions.".formatted(id);
+                    case Target.ABatch batch -> "Run 'moor batch --help' for the available actions.";
+                    default -> "List the apps with 'moor ps'.";
                 });
     }
 
@@ -137,9 +137,9 @@ public final class Lookup {
                 candidates.stream().limit(LISTED_MAX).map(Lookup::describe).collect(Collectors.joining("\n"));
         int more = candidates.size() - LISTED_MAX;
         throw FailedException.refused(
-                "'%s' may mean %d things.".formatted(id, candidates.size()),
+                "'%s' is ambiguous: %d matches.".formatted(id, candidates.size()),
                 list + (more > 0 ? "\nand %d more".formatted(more) : ""),
-                "Write as much of one of them as no other has; '/' begins the id of an app, and 'moor jobs' and 'moor batch' take theirs alone.");
+                "Use a longer, unique ID. Prefix an app ID with '/', or use 'moor jobs' or 'moor batch' to select a job.");
     }
 
     private static String describe(Target target) {
@@ -158,12 +158,12 @@ public final class Lookup {
     private static FailedException unknown(String id, List<App> apps) {
         String known = apps.stream().limit(LISTED_MAX).map(App::id).collect(Collectors.joining(", "));
         return FailedException.refused(
-                "There is no '%s'.".formatted(id),
+                "'%s' not found.".formatted(id),
                 apps.isEmpty()
-                        ? "No app, job or batch job has that id, and no task."
-                        : "No app, job or batch job has that id, and no task. The apps are: %s%s."
+                        ? "No app, cron job, batch job or task has this ID."
+                        : "No app, cron job, batch job or task has this ID. Apps: %s%s."
                                 .formatted(known, apps.size() > LISTED_MAX ? ", and more" : ""),
-                "'moor ps' lists apps and batch jobs, 'moor jobs' the jobs, 'moor ps --tasks' the tasks.");
+                "List apps and batch jobs with 'moor ps', cron jobs with 'moor jobs', and tasks with 'moor ps --tasks'.");
     }
 
     private static String absolute(String id) {

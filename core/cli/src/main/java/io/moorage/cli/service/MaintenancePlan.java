@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The maintenance of machines that is planned. A change reads the schedule and writes the whole of it, as the API has it. */
 public final class MaintenancePlan {
     private static final String ROOT = "/moorage/v1/maintenance";
-    private static final String REMEDY = "'moor maintenance status' shows what is planned.";
+    private static final String REMEDY = "Check the schedule with 'moor maintenance status'.";
     private static final String ADDRESS = "\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*";
 
     private final MasterClient master;
@@ -32,12 +32,12 @@ public final class MaintenancePlan {
 
     private JsonNode get(String path) {
         return master.get(ROOT + path)
-                .orFail("Cannot show the maintenance.", "'moor doctor' says more.")
+                .orFail("Cannot read the maintenance schedule.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
     }
 
     public Answer set(JsonNode schedule) {
-        return master.put(ROOT + "/schedule", schedule).orFail("The master did not take the schedule.", REMEDY);
+        return master.put(ROOT + "/schedule", schedule).orFail("Cannot update the maintenance schedule.", REMEDY);
     }
 
     /** One more window. */
@@ -77,7 +77,7 @@ public final class MaintenancePlan {
         machines.forEach(machine -> named.add(find(windows, machine)));
         return master.post(ROOT + "/" + verb, Optional.of(body))
                 .orFail(
-                        "The master did not %s %s."
+                        "Cannot %s %s."
                                 .formatted(verb.equals("up") ? "bring up" : "take down", String.join(", ", machines)),
                         REMEDY);
     }
@@ -94,8 +94,8 @@ public final class MaintenancePlan {
                         || machine.path("ip").asText().equalsIgnoreCase(said))
                 .findFirst()
                 .orElseThrow(() -> FailedException.refused(
-                        "No maintenance of machine '%s' is planned.".formatted(said),
-                        "The schedule has no machine of that hostname or address.",
+                        "No maintenance is scheduled for machine '%s'.".formatted(said),
+                        "The schedule has no machine with that hostname or address.",
                         REMEDY));
     }
 

@@ -23,7 +23,7 @@ public record PlacedTask(
     /** All that the agents have now. */
     public static List<PlacedTask> live(MasterClient master) {
         JsonNode state = master.get("/moorage/v1/state")
-                .orFail("Cannot read the state.", "'moor doctor' says more.")
+                .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
         var names = new HashMap<String, String>();
         for (JsonNode framework : Json.elements(state.path("frameworks"))) {

@@ -32,11 +32,11 @@ public final class Services {
         Answer answer = master.get(APPS + "?" + EMBED);
         if (answer.notFound()) {
             throw FailedException.refused(
-                    "The master at %s knows no services.".formatted(master.address()),
-                    "It has no service framework: nothing answers on /v2.",
-                    "'moor plugin list' says which plugins it runs, and 'moor doctor' what is missing.");
+                    "The master at %s cannot run services.".formatted(master.address()),
+                    "The service framework is not running: /v2 is unavailable.",
+                    "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
         }
-        answer.orFail("Cannot list the apps.", "'moor doctor' says what is missing.");
+        answer.orFail("Cannot list the apps.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(answer.json().path("apps")).stream().map(App::new).toList();
     }
 
@@ -45,12 +45,12 @@ public final class Services {
         if (answer.notFound()) {
             return Optional.empty();
         }
-        answer.orFail("Cannot read app '%s'.".formatted(id), "'moor ps' lists the apps.");
+        answer.orFail("Cannot read app '%s'.".formatted(id), "List the apps with 'moor ps'.");
         return Optional.of(new App(answer.json().path("app")));
     }
 
     public List<Task> tasks() {
-        Answer answer = master.get("/v2/tasks").orFail("Cannot list the tasks.", "'moor doctor' says what is missing.");
+        Answer answer = master.get("/v2/tasks").orFail("Cannot list the tasks.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(answer.json().path("tasks")).stream()
                 .map(Task::new)
                 .toList();
@@ -82,7 +82,7 @@ public final class Services {
 
     /** Of the service framework, as the master knows it. */
     public String frameworkId() {
-        Answer info = master.get("/v2/info").orFail("Cannot ask the service framework.", "'moor doctor' says more.");
+        Answer info = master.get("/v2/info").orFail("Cannot query the service framework.", "Run 'moor doctor' to diagnose the problem.");
         return info.json().path("frameworkId").asText("");
     }
 

@@ -8,7 +8,7 @@ final class MesosFlagsPage {
     private MesosFlagsPage() {}
 
     static String table() {
-        var table = new StringBuilder("| flag | of | what becomes of it | |\n|---|---|---|---|\n");
+        var table = new StringBuilder("| flag | applies to | handling | notes |\n|---|---|---|---|\n");
         var master = MesosFlags.of("master").all();
         var agent = MesosFlags.of("agent").all();
         rows(master.stream().filter(flag -> flag.who().equals("both")).toList(), table);
@@ -26,10 +26,10 @@ final class MesosFlagsPage {
 
     private static String fate(Fate fate) {
         return switch (fate) {
-            case Fate.Taken taken -> (taken.partly() ? "a part of `%s`" : "`%s`").formatted(taken.flag());
+            case Fate.Taken taken -> (taken.partly() ? "part of `%s`" : "`%s`").formatted(taken.flag());
             case Fate.Only only -> "only `" + String.join("`, `", only.values()) + "`";
-            case Fate.Idle idle -> "warning";
-            case Fate.Refused refused -> "refused";
+            case Fate.Idle idle -> "ignored with a warning";
+            case Fate.Refused refused -> "rejected";
         };
     }
 }
