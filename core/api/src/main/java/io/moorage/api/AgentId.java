@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names an agent; given by the master at first registration ({@code <cluster>-A<n>}), kept for life. */
+/** The permanent ID of an agent, {@code <cluster>-A<n>}. The master assigns it at first registration. */
 public record AgentId(String value) implements Id {
     public AgentId {
         Ids.check("AgentId", value);

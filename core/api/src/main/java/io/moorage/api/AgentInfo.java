@@ -6,15 +6,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an agent says of itself when it registers.
+ * The description that an agent sends when it registers.
  *
- * @param hostname what users see and constraints read as {@code hostname}
- * @param ip where its tasks' host ports are reached
- * @param port of its own HTTP endpoints
- * @param resources all that it has
- * @param attributes sorted by name
- * @param version of its software
- * @param domain where it is, if anybody said so
+ * @param hostname the name shown to users and matched by {@code hostname} constraints
+ * @param ip the address at which the host ports of tasks are reachable
+ * @param port the port of the agent's HTTP endpoints
+ * @param resources the agent's total resources
+ * @param attributes the agent's attributes, sorted by name
+ * @param version the agent's software version
+ * @param domain the agent's fault domain, if configured
  */
 public record AgentInfo(
         String hostname,
@@ -30,7 +30,7 @@ public record AgentInfo(
         domain = domain == null ? Optional.empty() : domain;
     }
 
-    /** One of which nobody said where it is. */
+    /** Creates a description without a fault domain. */
     public AgentInfo(
             String hostname,
             String ip,
@@ -41,19 +41,22 @@ public record AgentInfo(
         this(hostname, ip, port, resources, attributes, version, Optional.empty());
     }
 
-    /** Whether it has any GPU, whosever it is. */
+    /** Returns whether the agent has any GPUs, reserved or not. */
     public boolean hasGpus() {
         return resources.byName().containsKey(Resources.GPUS)
                 || resources.special().stream()
                         .anyMatch(resource -> resource.name().equals(Resources.GPUS));
     }
 
-    /** Whether users that look at more than amounts see the same agent: who refused one may want another. */
+    /**
+     * Returns whether both descriptions have the same attributes and fault domain. When either changes, a framework
+     * that declined the agent may want it again.
+     */
     public boolean isLike(AgentInfo other) {
         return attributes.equals(other.attributes) && domain.equals(other.domain);
     }
 
-    /** The same agent with other resources. */
+    /** Returns a copy with the given resources. */
     public AgentInfo with(Resources others) {
         return new AgentInfo(hostname, ip, port, others, attributes, version, domain);
     }

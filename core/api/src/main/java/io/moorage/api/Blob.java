@@ -3,7 +3,7 @@ package io.moorage.api;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Immutable bytes that compare by content. The array is copied in and out. */
+/** An immutable byte sequence, compared by content. Arrays are copied on input and output. */
 public final class Blob {
     public static final Blob EMPTY = new Blob(new byte[0]);
 

@@ -3,8 +3,8 @@ package io.moorage.api;
 import java.time.Duration;
 
 /**
- * What the agent looks up again and again of a running task and tells its framework, without judging it.
+ * A periodic check of a running task. The agent reports the result to the framework without interpreting it.
  *
- * @param delay before the first try
+ * @param delay the time before the first attempt
  */
 public record CheckInfo(HealthCheck.Probe probe, Duration delay, Duration interval, Duration timeout) {}

@@ -2,18 +2,21 @@ package io.moorage.api;
 
 import java.util.Optional;
 
-/** What a task's check found last; without a value while it has found nothing, or cannot any more. */
+/**
+ * The latest result of a task's check. The value is empty until the first result, and when the check can no longer
+ * produce one.
+ */
 public sealed interface CheckStatus {
-    /** How the command ended. */
+    /** The exit code of a command check. */
     record Command(Optional<Integer> exitCode) implements CheckStatus {}
 
-    /** What the page answered. */
+    /** The response status of an HTTP check. */
     record Http(Optional<Integer> statusCode) implements CheckStatus {}
 
-    /** Whether a connection opened. */
+    /** The outcome of a TCP check's connection attempt. */
     record Tcp(Optional<Boolean> succeeded) implements CheckStatus {}
 
-    /** Of a check that has found nothing. */
+    /** Returns an empty result of the type that matches the check's probe. */
     static CheckStatus none(CheckInfo check) {
         return switch (check.probe()) {
             case HealthCheck.Command command -> new Command(Optional.empty());

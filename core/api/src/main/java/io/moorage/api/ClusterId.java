@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names a cluster: a UUID made together with its registry; a registry restored from a backup gets a new one. */
+/** The ID of a cluster: a UUID generated with its registry. Restoring a backup generates a new ID. */
 public record ClusterId(String value) implements Id {
     public ClusterId {
         Ids.check("ClusterId", value);

@@ -7,13 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a task or a check runs.
+ * The command that a task or check runs.
  *
- * @param shell whether {@code value} goes to {@code /bin/sh -c}; otherwise it is the program and {@code arguments} is its argv
- * @param value a shell line, a program, or empty for an image's own entry point
- * @param environment all of the environment besides what the agent adds for every task
- * @param uris what lies in the sandbox before it starts; of a check they mean nothing
- * @param user of the host as whom it runs; absent means as its agent does
+ * @param shell true to pass {@code value} to {@code /bin/sh -c}; false to execute {@code value} with {@code arguments}
+ *     as its argv
+ * @param value a shell command, a program, or empty to use the image's entry point
+ * @param environment the complete environment, except for the variables that the agent adds to every task
+ * @param uris the files to fetch into the sandbox before the command starts; ignored for checks
+ * @param user the host user to run as, or empty for the agent's user
  */
 public record CommandInfo(
         boolean shell,
@@ -30,17 +31,17 @@ public record CommandInfo(
         environment = Texts.copyOf(environment);
     }
 
-    /** One that needs no files and no user. */
+    /** Creates a command that fetches no files and runs as the agent's user. */
     public CommandInfo(boolean shell, String value, List<String> arguments, SortedMap<String, String> environment) {
         this(shell, value, arguments, environment, List.of(), Optional.empty());
     }
 
-    /** The same with other files. */
+    /** Returns a copy that fetches the given URIs instead. */
     public CommandInfo fetching(List<FetchUri> others) {
         return new CommandInfo(shell, value, arguments, environment, others, user);
     }
 
-    /** The same as somebody else. */
+    /** Returns a copy that runs as the given user. */
     public CommandInfo as(Optional<String> otherUser) {
         return new CommandInfo(shell, value, arguments, environment, uris, otherUser);
     }

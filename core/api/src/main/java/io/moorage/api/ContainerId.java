@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names one run of one task on its agent; given by the agent, never reused, part of the sandbox's path. */
+/** The ID of one run of a task. The agent assigns it, never reuses it and includes it in the sandbox path. */
 public record ContainerId(String value) implements Id {
     public ContainerId {
         Ids.check("ContainerId", value);

@@ -2,7 +2,7 @@ package io.moorage.api;
 
 import java.util.List;
 
-/** The container that a task runs in; a task without one is a plain process. */
+/** The container settings of a task. A task without them runs as a plain process. */
 public record ContainerInfo(
         String image,
         Network network,
@@ -17,19 +17,19 @@ public record ContainerInfo(
         parameters = List.copyOf(parameters);
     }
 
-    /** How the container reaches the network. */
+    /** The network mode of a container. */
     public enum Network {
         HOST,
         BRIDGE,
         NONE
     }
 
-    /** One port of the container, reached through a port of the host. */
+    /** A mapping from a host port to a container port. */
     public record PortMapping(int hostPort, int containerPort, String protocol) {}
 
-    /** A folder of the host inside the container. */
+    /** A host directory mounted in the container. */
     public record Volume(String hostPath, String containerPath, boolean readOnly) {}
 
-    /** One flag of the Docker command line. */
+    /** A Docker command-line option. */
     public record Parameter(String key, String value) {}
 }

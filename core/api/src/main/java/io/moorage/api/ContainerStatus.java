@@ -1,9 +1,9 @@
 package io.moorage.api;
 
 /**
- * The container of a task, as its agent sees it.
+ * The status of a task's container, as reported by the agent.
  *
- * @param ip by which others reach it: its agent's, unless it has one of its own
- * @param pid of its first process; 0 while there is none, or where its runtime does not tell
+ * @param ip the container's address, or the agent's address if the container has none
+ * @param pid the ID of the container's first process, or 0 if there is none or the runtime does not report it
  */
 public record ContainerStatus(ContainerId containerId, String ip, long pid) {}

@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * How others find a task, in its framework's own words: shown wherever tasks are, and read by tools of service discovery alone.
+ * Service discovery metadata that a framework attaches to a task. It is shown wherever tasks are listed, and only
+ * service discovery tools interpret it.
  *
- * @param visibility to whom it is meant to be known
- * @param name to look it up by
+ * @param visibility the scope in which the task should be discoverable
+ * @param name the name under which clients look up the task
  */
 public record DiscoveryInfo(
         Visibility visibility,
@@ -23,7 +24,7 @@ public record DiscoveryInfo(
         labels = Texts.copyOf(labels);
     }
 
-    /** To whom something is meant to be known. */
+    /** The scope in which a task or port should be discoverable. */
     public enum Visibility {
         FRAMEWORK,
         CLUSTER,
@@ -31,9 +32,9 @@ public record DiscoveryInfo(
     }
 
     /**
-     * Where it answers.
+     * A port on which the task listens.
      *
-     * @param visibility that of the task if absent
+     * @param visibility the port's visibility, or empty to inherit the task's
      */
     public record Port(
             int number,

@@ -6,24 +6,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which disk an amount of {@code disk} is of, and what lies on it. An absent source is the agent's own work directory (ROOT).
+ * The source of a {@code disk} resource and the persistent volume on it, if any.
  *
- * @param persistence present for a persistent volume, together with {@code volume}
- * @param volume where a task sees it
- * @param source another disk than the work directory's
+ * @param persistence the identity of the persistent volume; present together with {@code volume}
+ * @param volume the volume's mount point in the task
+ * @param source the backing disk, or empty for the disk of the agent's work directory (ROOT)
  */
 public record Disk(Optional<Persistence> persistence, Optional<Volume> volume, Optional<Source> source) {
     /**
-     * The name of a persistent volume.
+     * The identity of a persistent volume.
      *
-     * @param id unique on an agent in its role; a file name
-     * @param principal who created it
+     * @param id a valid file name, unique per agent and role
+     * @param principal the principal that created the volume
      */
     public record Persistence(String id, Optional<String> principal) {}
 
-    /** Where a task sees a volume; a relative path lies in its sandbox. */
+    /** The mount point of a volume in a task. A relative path is resolved against the sandbox. */
     public record Volume(String containerPath, Mode mode) {
-        /** RW or RO, as in Mesos. */
+        /** The access mode: read-write or read-only, as in Mesos. */
         public enum Mode {
             RW,
             RO
@@ -31,11 +31,11 @@ public record Disk(Optional<Persistence> persistence, Optional<Volume> volume, O
     }
 
     /**
-     * A disk beside the work directory's.
+     * A disk other than the one that holds the agent's work directory.
      *
-     * @param root of its file system, for PATH and MOUNT
-     * @param id of what a vendor's storage calls it
-     * @param metadata sorted by key
+     * @param root the root of the file system, for PATH and MOUNT disks
+     * @param id the disk's ID in the vendor's storage system
+     * @param metadata additional properties, sorted by key
      */
     public record Source(
             Type type,
@@ -44,7 +44,10 @@ public record Disk(Optional<Persistence> persistence, Optional<Volume> volume, O
             Optional<String> id,
             Optional<String> profile,
             SortedMap<String, String> metadata) {
-        /** PATH can be divided; a MOUNT or BLOCK is taken whole; RAW is what has no file system yet. */
+        /**
+         * The type of a disk. PATH disks can be divided, MOUNT and BLOCK disks are allocated whole, and RAW disks have
+         * no file system yet.
+         */
         public enum Type {
             PATH,
             MOUNT,
@@ -61,7 +64,7 @@ public record Disk(Optional<Persistence> persistence, Optional<Volume> volume, O
                     type, Optional.of(root), Optional.empty(), Optional.empty(), Optional.empty(), new TreeMap<>());
         }
 
-        /** Whether a part of it can be used alone, as of a file system that others share. */
+        /** Returns whether part of the disk can be allocated separately, as on a shared file system. */
         public boolean divisible() {
             return type == Type.PATH || (type == Type.RAW && id.isEmpty());
         }
@@ -76,17 +79,17 @@ public record Disk(Optional<Persistence> persistence, Optional<Volume> volume, O
         return new Disk(Optional.empty(), Optional.empty(), Optional.of(source));
     }
 
-    /** The same disk with a volume on it. */
+    /** Returns a copy with the given persistent volume. */
     public Disk with(Persistence name, Volume mounted) {
         return new Disk(Optional.of(name), Optional.of(mounted), source);
     }
 
-    /** The disk itself; empty if it is the work directory's. */
+    /** Returns the underlying disk, or empty if that is the disk of the work directory. */
     public Optional<Disk> withoutVolume() {
         return source.map(Disk::of);
     }
 
-    /** As Mesos prints: {@code [MOUNT:/mnt/a,data:path]}. */
+    /** Returns the Mesos text form, such as {@code [MOUNT:/mnt/a,data:path]}. */
     @Override
     public String toString() {
         var text = new StringBuilder("[");

@@ -4,13 +4,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How an agent is drained: its tasks are ended, and no others begin; Mesos' {@code DrainConfig}.
+ * The settings for draining an agent, as in Mesos' {@code DrainConfig}. Draining kills the agent's tasks and prevents
+ * new launches.
  *
- * @param maxGracePeriod after which tasks are killed that would take longer to end; absent: each has the grace period it asked for
- * @param markGone whether the agent is gone for ever once nothing of it runs
+ * @param maxGracePeriod the upper limit on each task's kill grace period, or empty to use the period that the task
+ *     requested
+ * @param markGone whether to mark the agent permanently gone once nothing runs on it
  */
 public record DrainConfig(Optional<Duration> maxGracePeriod, boolean markGone) {
-    /** Longer is never waited for. */
+    /** The longest allowed grace period. */
     public static final Duration MAX_GRACE_PERIOD = Duration.ofDays(365);
 
     public DrainConfig {

@@ -3,10 +3,11 @@ package io.moorage.api;
 import java.util.Objects;
 
 /**
- * One leadership of one cluster. Every command to an agent carries it, and receivers refuse an older one.
+ * A leadership term of a cluster. Every command to an agent carries the epoch, and receivers reject commands from an
+ * older one.
  *
- * @param clusterId a UUID made with the registry; terms are compared only within one cluster
- * @param term the Raft term of this leadership; grows, never reused
+ * @param clusterId the UUID generated with the registry; terms are comparable only within a cluster
+ * @param term the Raft term, which increases and is never reused
  */
 public record Epoch(ClusterId clusterId, long term) {
     public Epoch {

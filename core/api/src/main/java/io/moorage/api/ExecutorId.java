@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names an executor; chosen by its framework. */
+/** The ID of an executor, chosen by its framework. */
 public record ExecutorId(String value) implements Id {
     public ExecutorId {
         Ids.check("ExecutorId", value);

@@ -1,16 +1,16 @@
 package io.moorage.api;
 
-/** How a task ended, as far as anyone knows. */
+/** The way in which a task terminated, if known. */
 public sealed interface ExitStatus {
-    /** It ended by itself with this code. */
+    /** The task exited with the given code. */
     record Exited(int code) implements ExitStatus {}
 
-    /** A signal ended it: 9 is not the same as exit code 137. */
+    /** A signal terminated the task. Signal 9 is distinct from exit code 137. */
     record Signalled(int signal) implements ExitStatus {}
 
-    /** The kernel ended it for using more memory than its limit. */
+    /** The kernel killed the task for exceeding its memory limit. */
     record OutOfMemory() implements ExitStatus {}
 
-    /** Nobody saw it end, for instance because its parent had been killed. */
+    /** The exit was not observed, for example because the parent process had been killed. */
     record Unknown() implements ExitStatus {}
 }

@@ -7,13 +7,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks an SPI type that may change or go in any minor version, which the changelog then says. Types nested in a marked
- * type share its mark.
+ * Marks an SPI type that may be changed or removed in any minor version. The changelog lists such changes. The
+ * annotation also applies to nested types.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Experimental {
-    /** The version of Moorage that brought this type, such as {@code "0.1"}. */
+    /** The Moorage version that introduced the type, such as {@code "0.1"}. */
     String since();
 }

@@ -3,7 +3,8 @@ package io.moorage.api;
 import java.util.Optional;
 
 /**
- * Where a machine is, as Mesos' DomainInfo says it: machines of one zone may fail together, and another region is far away.
+ * The location of a machine, as in Mesos' {@code DomainInfo}. Machines in the same zone may fail together, and
+ * different regions are far apart.
  */
 public record FaultDomain(String region, String zone) {
     public FaultDomain {
@@ -15,9 +16,9 @@ public record FaultDomain(String region, String zone) {
     }
 
     /**
-     * Reads {@code REGION/ZONE}; nothing is said by an empty text.
+     * Parses {@code REGION/ZONE}. Returns empty for an empty string.
      *
-     * @throws IllegalArgumentException with a sentence if the text is something else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static Optional<FaultDomain> parse(String text) {
         if (text.isEmpty()) {
@@ -30,7 +31,7 @@ public record FaultDomain(String region, String zone) {
                         : new FaultDomain(text.substring(0, slash), text.substring(slash + 1)));
     }
 
-    /** As {@link #parse} reads it. */
+    /** Returns the form that {@link #parse} accepts. */
     @Override
     public String toString() {
         return region + "/" + zone;

@@ -3,12 +3,13 @@ package io.moorage.api;
 import java.util.Optional;
 
 /**
- * What is brought into a task's sandbox before it starts.
+ * A file to fetch into a task's sandbox before the task starts.
  *
- * @param value an address ({@code http}, {@code https}, {@code ftp}) or a file of the agent's host ({@code file:///x} or {@code /x})
- * @param executable whether it is a program; then it is not extracted
- * @param extract whether what it packs is laid beside it, if its name ends like that of an archive
- * @param outputFile its path in the sandbox; absent for the last part of the address
+ * @param value an {@code http}, {@code https} or {@code ftp} URL, or a file on the agent's host ({@code file:///x} or
+ *     {@code /x})
+ * @param executable whether to make the file executable; executable files are never extracted
+ * @param extract whether to unpack the contents next to the file if it has an archive extension
+ * @param outputFile the path in the sandbox, or empty to use the last segment of the URI
  */
 public record FetchUri(String value, boolean executable, boolean extract, Optional<String> outputFile) {
     public FetchUri {
@@ -18,7 +19,7 @@ public record FetchUri(String value, boolean executable, boolean extract, Option
         outputFile = outputFile == null ? Optional.empty() : outputFile;
     }
 
-    /** An archive that is unpacked, or any other file. */
+    /** Returns a non-executable file that is extracted if it is an archive. */
     public static FetchUri of(String value) {
         return new FetchUri(value, false, true, Optional.empty());
     }

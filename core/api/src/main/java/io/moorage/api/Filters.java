@@ -2,16 +2,16 @@ package io.moorage.api;
 
 import java.time.Duration;
 
-/** How long a declined agent is not to be offered again. Zero means no filter. */
+/** The time during which a declined agent is not offered again. Zero sets no filter. */
 public record Filters(Duration refuse) {
     public static final Duration REFUSE_MAX = Duration.ofDays(365);
 
-    /** What Mesos does when nothing is said. */
+    /** The Mesos default of five seconds. */
     public static final Filters DEFAULT = new Filters(Duration.ofSeconds(5));
 
     public static final Filters NONE = new Filters(Duration.ZERO);
 
-    /** A negative time means the default, one beyond a year means a year, as in Mesos. */
+    /** Replaces a negative duration with the default and caps the duration at one year, as Mesos does. */
     public Filters {
         if (refuse.isNegative()) {
             refuse = Duration.ofSeconds(5);

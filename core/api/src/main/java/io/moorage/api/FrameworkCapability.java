@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What a framework can deal with; names and numbers are Mesos' own. */
+/** An optional feature that a framework supports. Names and numbers match Mesos. */
 public enum FrameworkCapability {
     REVOCABLE_RESOURCES,
     TASK_KILLING_STATE,
@@ -15,7 +15,7 @@ public enum FrameworkCapability {
     RESERVATION_REFINEMENT,
     REGION_AWARE;
 
-    /** Those of them that say which kinds of resources a framework is offered. */
+    /** Returns the subset of capabilities that determine which kinds of resources a framework is offered. */
     public static Set<FrameworkCapability> ofKinds(Set<FrameworkCapability> all) {
         var some = EnumSet.of(REVOCABLE_RESOURCES, SHARED_RESOURCES, RESERVATION_REFINEMENT);
         some.retainAll(all);

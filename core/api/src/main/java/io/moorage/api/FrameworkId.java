@@ -1,6 +1,9 @@
 package io.moorage.api;
 
-/** Names a framework; given by the master at first subscription ({@code <cluster>-F<n>}), kept across failovers. */
+/**
+ * The ID of a framework, {@code <cluster>-F<n>}. The master assigns it at first subscription, and it survives
+ * failovers.
+ */
 public record FrameworkId(String value) implements Id {
     public FrameworkId {
         Ids.check("FrameworkId", value);

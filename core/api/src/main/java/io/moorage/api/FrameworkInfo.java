@@ -10,17 +10,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What a framework says of itself when it subscribes.
+ * The description that a framework sends when it subscribes.
  *
- * @param name what users see; not unique
- * @param user under which its tasks run, empty for the agent's own
- * @param roles no duplicates; empty only with MULTI_ROLE, and then it is offered nothing
- * @param failoverTimeout how long its tasks outlive its connection; zero means not at all
- * @param hostname of the scheduler, may be empty
- * @param webuiUrl of the scheduler, may be empty
- * @param offerTerms what it asks of the offers to some of its roles; a role that is not named asks nothing
- * @param principal who it is, where callers are asked who they are; access is judged by it
- * @param profile what else it says of itself
+ * @param name the display name, which need not be unique
+ * @param user the user that tasks run as, or empty for the agent's user
+ * @param roles the roles, without duplicates; may be empty only with MULTI_ROLE, in which case the framework receives
+ *     no offers
+ * @param failoverTimeout how long tasks keep running after the framework disconnects; zero kills them immediately
+ * @param hostname the scheduler's hostname; may be empty
+ * @param webuiUrl the URL of the scheduler's web UI; may be empty
+ * @param offerTerms the offer requirements per role; an omitted role has none
+ * @param principal the authenticated identity used for authorization, if authentication is enabled
+ * @param profile additional descriptive information
  */
 public record FrameworkInfo(
         String name,
@@ -58,7 +59,7 @@ public record FrameworkInfo(
         }
     }
 
-    /** One that nobody asked who it is. */
+    /** Creates a description with no principal and the default profile. */
     public FrameworkInfo(
             String name,
             String user,
@@ -81,7 +82,7 @@ public record FrameworkInfo(
                 FrameworkProfile.NONE);
     }
 
-    /** One that asks nothing of its offers. */
+    /** Creates a description with no offer terms, no principal and the default profile. */
     public FrameworkInfo(
             String name,
             String user,
@@ -93,18 +94,18 @@ public record FrameworkInfo(
         this(name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, Map.of());
     }
 
-    /** What it asks of offers to that role. */
+    /** Returns the offer terms of the role, or {@link OfferTerms#NONE} if it has none. */
     public OfferTerms offerTerms(Role role) {
         return offerTerms.getOrDefault(role, OfferTerms.NONE);
     }
 
-    /** The same framework with other terms. */
+    /** Returns a copy with the given offer terms. */
     public FrameworkInfo with(Map<Role, OfferTerms> others) {
         return new FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, others, principal, profile);
     }
 
-    /** The same framework in other roles; it asks nothing any more of offers to those that it left. */
+    /** Returns a copy with the given roles, dropping the offer terms of removed roles. */
     public FrameworkInfo in(List<Role> others) {
         var kept = new HashMap<>(offerTerms);
         kept.keySet().retainAll(others);
@@ -112,13 +113,13 @@ public record FrameworkInfo(
                 name, user, others, failoverTimeout, capabilities, hostname, webuiUrl, kept, principal, profile);
     }
 
-    /** The same framework, now that it is known who it is. */
+    /** Returns a copy with the given principal. */
     public FrameworkInfo ofPrincipal(Optional<String> who) {
         return new FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, offerTerms, who, profile);
     }
 
-    /** The same framework with another profile. */
+    /** Returns a copy with the given profile. */
     public FrameworkInfo with(FrameworkProfile other) {
         return new FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, offerTerms, principal, other);

@@ -5,12 +5,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a framework says of itself for people and for tools that know Mesos; no offer depends on it.
+ * Descriptive framework information for users and Mesos tools. It does not affect offers.
  *
- * @param checkpoint whether it wants its tasks to outlive their agent's process, which here they always do
+ * @param checkpoint whether the framework wants its tasks to survive the agent process; in Moorage they always do
  */
 public record FrameworkProfile(boolean checkpoint, SortedMap<String, String> labels) {
-    /** Of one that says nothing. */
+    /** The default profile: checkpointing enabled and no labels. */
     public static final FrameworkProfile NONE = new FrameworkProfile(true, new TreeMap<>());
 
     public FrameworkProfile {

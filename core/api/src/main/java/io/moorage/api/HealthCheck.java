@@ -3,11 +3,11 @@ package io.moorage.api;
 import java.time.Duration;
 
 /**
- * How the agent finds out whether a running task works.
+ * A health check that the agent performs on a running task.
  *
- * @param delay before the first try
- * @param gracePeriod failures within it, before the first success, do not count
- * @param maxConsecutiveFailures after so many the agent kills the task; 0 means never
+ * @param delay the time before the first attempt
+ * @param gracePeriod the initial period in which failures are ignored until the first success
+ * @param maxConsecutiveFailures the number of consecutive failures after which the agent kills the task; 0 means never
  */
 public record HealthCheck(
         Probe probe,
@@ -16,15 +16,18 @@ public record HealthCheck(
         Duration timeout,
         Duration gracePeriod,
         int maxConsecutiveFailures) {
-    /** What is tried. Ports are the host's, or those of a container with an address of its own that no port of the host leads to. */
+    /**
+     * The test that a check performs. Ports are host ports, unless the container has its own address and no host port
+     * is mapped to the container port.
+     */
     public sealed interface Probe {}
 
-    /** Healthy on a status of 200 to 399. */
+    /** An HTTP probe, which succeeds on a status from 200 to 399. */
     public record Http(String scheme, int port, String path) implements Probe {}
 
-    /** Healthy when a connection opens. */
+    /** A TCP probe, which succeeds if a connection opens. */
     public record Tcp(int port) implements Probe {}
 
-    /** Healthy when the command exits with 0. */
+    /** A command probe, which succeeds on exit code 0. */
     public record Command(CommandInfo command) implements Probe {}
 }

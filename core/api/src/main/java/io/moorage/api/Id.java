@@ -1,10 +1,10 @@
 package io.moorage.api;
 
 /**
- * A name that is never a bare string across a package boundary. Every implementation is a one-field record of a string;
- * codecs write it as that string.
+ * A typed identifier, used instead of a bare string across package boundaries. Every implementation is a record with a
+ * single string component, and codecs serialize it as that string.
  */
 public interface Id {
-    /** The name itself, never empty. */
+    /** Returns the identifier as a non-empty string. */
     String value();
 }

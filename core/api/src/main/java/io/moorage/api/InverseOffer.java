@@ -1,7 +1,8 @@
 package io.moorage.api;
 
 /**
- * Asks a framework to have left an agent when its machine is maintained; Mesos' {@code InverseOffer}. It is about all that the
- * framework has there. One is outstanding for each framework and agent at most, until it is answered or rescinded.
+ * A request that a framework vacate an agent before maintenance, as in Mesos' {@code InverseOffer}. It covers all of
+ * the framework's resources on the agent. At most one is outstanding per framework and agent, until it is accepted,
+ * declined or rescinded.
  */
 public record InverseOffer(OfferId id, FrameworkId frameworkId, AgentId agentId, Unavailability unavailability) {}

@@ -1,11 +1,11 @@
 package io.moorage.api;
 
-/** What a framework said to the inverse offers of an agent; Mesos' {@code InverseOfferStatus.Status}. */
+/** A framework's response to the inverse offers for an agent, as in Mesos' {@code InverseOfferStatus.Status}. */
 public enum InverseOfferStatus {
-    /** Nothing yet. */
+    /** The framework has not responded yet. */
     UNKNOWN,
-    /** It means to have left in time. */
+    /** The framework intends to vacate the agent in time. */
     ACCEPT,
-    /** It means to stay. */
+    /** The framework intends to stay on the agent. */
     DECLINE
 }

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A machine as operators name it, Mesos' {@code MachineID}: by the hostname that its agents have, by their address, or by both. What is
- * absent fits any.
+ * A machine identified by the hostname of its agents, their IP address or both, as in Mesos' {@code MachineID}. An
+ * empty component matches any value.
  *
- * @param hostname in lower case
+ * @param hostname the hostname in lower case
  */
 public record MachineId(Optional<String> hostname, Optional<String> ip) {
     private static final int CHARACTERS_MAX = 253;
@@ -29,7 +29,7 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
         }
     }
 
-    /** The machine that fits this agent and no other. */
+    /** Returns the ID with exactly this agent's hostname and IP address. */
     public static MachineId of(AgentInfo agent) {
         return new MachineId(Optional.of(agent.hostname()), Optional.of(agent.ip()));
     }

@@ -1,11 +1,11 @@
 package io.moorage.api;
 
-/** How a machine stands to its maintenance; Mesos' {@code MachineInfo.Mode}. */
+/** The maintenance state of a machine, as in Mesos' {@code MachineInfo.Mode}. */
 public enum MachineMode {
-    /** None is planned. */
+    /** No maintenance is scheduled. */
     UP,
-    /** It is in the schedule: its frameworks are to leave it until its window opens. */
+    /** Maintenance is scheduled. Frameworks should vacate the machine before its window starts. */
     DRAINING,
-    /** An operator has taken it down: no agent of it is admitted. */
+    /** An operator has taken the machine down. Its agents cannot register. */
     DOWN
 }

@@ -4,9 +4,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** All maintenance that is planned; Mesos' {@code maintenance.Schedule}. No machine is in two windows. */
+/** All planned maintenance, as in Mesos' {@code maintenance.Schedule}. A machine appears in at most one window. */
 public record MaintenanceSchedule(List<MaintenanceWindow> windows) {
-    /** Machines of all windows together. */
+    /** The maximum number of machines across all windows. */
     public static final int MACHINES_MAX = 10_000;
 
     public static final MaintenanceSchedule NONE = new MaintenanceSchedule(List.of());

@@ -2,7 +2,7 @@ package io.moorage.api;
 
 import java.util.List;
 
-/** Machines that are maintained together; Mesos' {@code maintenance.Window}. */
+/** A group of machines that undergo maintenance together, as in Mesos' {@code maintenance.Window}. */
 public record MaintenanceWindow(List<MachineId> machines, Unavailability unavailability) {
     public MaintenanceWindow {
         machines = List.copyOf(machines);

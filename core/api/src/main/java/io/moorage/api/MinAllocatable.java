@@ -10,15 +10,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * How much is worth an offer, as Mesos' {@code --min_allocatable_resources} says it.
+ * The minimum size of an offer, as in Mesos' {@code --min_allocatable_resources}.
  *
- * @param anyOf sets of amounts by name, over all kinds; whatever has all of one set is worth it, and with no set at all any scalar is
+ * @param anyOf alternative sets of amounts by resource name, summed over all kinds. An offer must satisfy at least one
+ *     set completely. If the list is empty, any scalar resource suffices
  */
 public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
     public static final int SETS_MAX = 16;
     private static final Pattern AMOUNT = Pattern.compile("\\s*([^:;|\\s]+)\\s*:\\s*(\\d{1,12}(?:\\.\\d{1,6})?)\\s*");
 
-    /** Mesos' own. */
+    /** The Mesos default. */
     public static final MinAllocatable DEFAULT = parse("cpus:0.01|mem:32");
 
     public MinAllocatable {
@@ -36,9 +37,10 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
     }
 
     /**
-     * Reads {@code cpus:0.01|mem:32}, or {@code cpus:1;mem:256} for both together; nothing is said by an empty text.
+     * Parses alternatives such as {@code cpus:0.01|mem:32}, or combined amounts such as {@code cpus:1;mem:256}. An
+     * empty string sets no minimum.
      *
-     * @throws IllegalArgumentException with a sentence if the text is something else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static MinAllocatable parse(String text) {
         var sets = new ArrayList<SortedMap<String, Scalar>>();
@@ -58,7 +60,9 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
         return new MinAllocatable(sets);
     }
 
-    /** Whether so much is worth an offer; what is shared is not counted, for it is there in any case. */
+    /**
+     * Returns whether the resources meet the minimum. Shared resources do not count, because they are always available.
+     */
     public boolean reachedBy(Resources some) {
         var all = some.exclusive().flattened();
         return anyOf.isEmpty()
@@ -69,7 +73,7 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
                                         >= entry.getValue().thousandths()));
     }
 
-    /** As {@link #parse} reads it. */
+    /** Returns the form that {@link #parse} accepts. */
     @Override
     public String toString() {
         return anyOf.stream()

@@ -6,9 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Resources of one agent, held for one framework in one of its roles until it answers or they are rescinded.
+ * An offer of one agent's resources to a framework in one of its roles. The resources are held until the offer is
+ * accepted, declined or rescinded.
  *
- * @param unavailability when the agent's machine is maintained, if that is planned
+ * @param unavailability the scheduled maintenance of the agent's machine, if any
  */
 public record Offer(
         OfferId id,
@@ -28,7 +29,7 @@ public record Offer(
         unavailability = unavailability == null ? Optional.empty() : unavailability;
     }
 
-    /** One of an agent of which nobody said where it is, and of which no maintenance is planned. */
+    /** Creates an offer with no fault domain and no scheduled maintenance. */
     public Offer(
             OfferId id,
             FrameworkId frameworkId,

@@ -3,18 +3,19 @@ package io.moorage.api;
 import java.util.List;
 
 /**
- * Of which agents a framework in one of its roles wants offers, as Mesos' offer constraints say it: of those that satisfy every
- * constraint of at least one group. They spare offers that would be declined; they do not place tasks.
+ * Restrictions on which agents are offered to a framework in one role, as in Mesos' offer constraints. An agent
+ * qualifies if it satisfies every constraint of at least one group. Constraints avoid offers that would be declined;
+ * they do not place tasks.
  *
- * @param groups one of them is enough; none at all means any agent
+ * @param groups the alternative groups; an empty list allows every agent
  */
 public record OfferConstraints(List<Group> groups) {
     public static final OfferConstraints NONE = new OfferConstraints(List.of());
 
-    /** Mesos has no bound; past this one a framework is better off with filters. */
+    /** The maximum number of constraints per role. Mesos has no limit, but filters work better beyond this size. */
     public static final int CONSTRAINTS_MAX = 256;
 
-    /** Of a value or a pattern, in characters. */
+    /** The maximum length of a value or pattern, in characters. */
     public static final int TEXT_LENGTH_MAX = 1024;
 
     public OfferConstraints {
@@ -27,7 +28,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** The agents that satisfy all of these. */
+    /** Returns a single group that requires all of the given constraints. */
     public static OfferConstraints all(Constraint... constraints) {
         return new OfferConstraints(List.of(new Group(List.of(constraints))));
     }
@@ -37,9 +38,9 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /**
-     * Constraints that an agent satisfies together.
+     * A set of constraints that must all hold for an agent.
      *
-     * @param constraints not empty
+     * @param constraints at least one constraint
      */
     public record Group(List<Constraint> constraints) {
         public Group {
@@ -50,7 +51,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** What one attribute of an agent, or something like one, must be. */
+    /** A condition on an attribute or other property of an agent. */
     public record Constraint(Selector selector, Predicate predicate) {
         @Override
         public String toString() {
@@ -58,10 +59,10 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** What of an agent is looked at. */
+    /** The agent property that a constraint tests. */
     public sealed interface Selector {}
 
-    /** An attribute of the agent. */
+    /** Selects an agent attribute by name. */
     public record Attribute(String name) implements Selector {
         public Attribute {
             if (name.isEmpty()) {
@@ -75,7 +76,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** The agent's host name. */
+    /** Selects the agent's hostname. */
     public record Hostname() implements Selector {
         @Override
         public String toString() {
@@ -83,7 +84,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** The region of the agent's fault domain; an agent without a domain has none. */
+    /** Selects the agent's region, which is absent if the agent has no fault domain. */
     public record Region() implements Selector {
         @Override
         public String toString() {
@@ -91,7 +92,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** The zone of the agent's fault domain; an agent without a domain has none. */
+    /** Selects the agent's zone, which is absent if the agent has no fault domain. */
     public record Zone() implements Selector {
         @Override
         public String toString() {
@@ -100,12 +101,12 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /**
-     * What must hold of it. As in Mesos every predicate about a text holds for an attribute that is no text: its framework
-     * judges that itself.
+     * A test of the selected property. As in Mesos, every text predicate holds for a non-text attribute, so the
+     * framework must evaluate such attributes itself.
      */
     public sealed interface Predicate {}
 
-    /** It is there. */
+    /** Holds if the property is present. */
     public record Exists() implements Predicate {
         @Override
         public String toString() {
@@ -113,7 +114,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** It is not there. */
+    /** Holds if the property is absent. */
     public record NotExists() implements Predicate {
         @Override
         public String toString() {
@@ -121,7 +122,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** It is there and is this text. */
+    /** Holds if the property is present and equals the value. */
     public record TextEquals(String value) implements Predicate {
         public TextEquals {
             requireLength(value);
@@ -133,7 +134,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** It is not there, or is another text. */
+    /** Holds if the property is absent or differs from the value. */
     public record TextNotEquals(String value) implements Predicate {
         public TextNotEquals {
             requireLength(value);
@@ -145,7 +146,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** It is there, and all of it matches the pattern, in RE2's syntax. */
+    /** Holds if the property is present and fully matches the RE2 pattern. */
     public record TextMatches(String regex) implements Predicate {
         public TextMatches {
             requireLength(regex);
@@ -157,7 +158,7 @@ public record OfferConstraints(List<Group> groups) {
         }
     }
 
-    /** It is not there, or some of it does not match the pattern, in RE2's syntax. */
+    /** Holds if the property is absent or does not fully match the RE2 pattern. */
     public record TextNotMatches(String regex) implements Predicate {
         public TextNotMatches {
             requireLength(regex);

@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names an offer; given by the master, never reused within an epoch. */
+/** The ID of an offer. The master assigns it and never reuses it within an epoch. */
 public record OfferId(String value) implements Id {
     public OfferId {
         Ids.check("OfferId", value);

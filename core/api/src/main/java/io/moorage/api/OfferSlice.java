@@ -10,10 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The size of the offers that a framework wants, in place of whole agents: others get the rest of an agent meanwhile.
+ * A fixed offer size that a framework requests instead of whole agents. The rest of each agent remains available to
+ * other frameworks.
  *
- * @param size what one offer holds, by name; of ports how many. Not empty, and all of it more than nothing
- * @param count how many offers of that size it holds at most at a time
+ * @param size the amount of each resource in one offer; for ports, the number of ports. Must be non-empty, with
+ *     positive amounts
+ * @param count the maximum number of such offers outstanding at a time
  */
 public record OfferSlice(SortedMap<String, Scalar> size, int count) {
     public static final int COUNT_MAX = 10_000;
@@ -31,7 +33,7 @@ public record OfferSlice(SortedMap<String, Scalar> size, int count) {
         }
     }
 
-    /** Of the scalars of a bundle. */
+    /** Returns a slice whose size is the scalar amounts of the given resources. */
     public static OfferSlice of(Resources scalars, int count) {
         var size = new TreeMap<String, Scalar>();
         scalars.scalars().byName().forEach((name, value) -> size.put(name, (Scalar) value));
@@ -39,8 +41,8 @@ public record OfferSlice(SortedMap<String, Scalar> size, int count) {
     }
 
     /**
-     * So much of these, whatever kinds it is: reserved before plain, the lowest ports. Volumes go along, for nobody else may have
-     * them. Empty if there is not enough.
+     * Selects one slice from the given resources, or returns empty if they are insufficient. Prefers reserved resources
+     * and the lowest ports. Persistent volumes are included, because other roles cannot use them.
      */
     public Optional<Resources> cut(Resources some) {
         var wanted = Resources.NONE;

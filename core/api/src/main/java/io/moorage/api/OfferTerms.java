@@ -3,12 +3,12 @@ package io.moorage.api;
 import java.util.Optional;
 
 /**
- * What a framework asks of the offers that are made to one of its roles.
+ * A framework's requirements for the offers made to one of its roles.
  *
- * @param constraints of which agents it wants them
- * @param slice in which size; absent: all that is free of an agent
- * @param minAllocatable from which size on; absent: as the operator of the masters says
- * @param holding whether others may be offered the same meanwhile
+ * @param constraints the agents to offer
+ * @param slice the offer size, or empty for all free resources of an agent
+ * @param minAllocatable the minimum offer size, or empty for the master's configured minimum
+ * @param holding whether the same resources may be offered to other frameworks concurrently
  */
 public record OfferTerms(
         OfferConstraints constraints,
@@ -18,13 +18,14 @@ public record OfferTerms(
     public static final OfferTerms NONE =
             new OfferTerms(OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE);
 
-    /** Whether what a framework is offered may be offered to others before it has answered. */
+    /** The policy for offering resources that are already in an outstanding offer. */
     public enum Holding {
-        /** To nobody else. */
+        /** The resources are offered to no other framework. */
         EXCLUSIVE,
         /**
-         * To other frameworks that say so, each in a role of its own under the same quotas: the first that accepts has it, the others hear
-         * a rescind. Has no effect beside a slice.
+         * The resources may also be offered to other optimistic frameworks, each in a different role under the same
+         * quotas. The first to accept gets the resources, and the other offers are rescinded. Ignored if a slice is
+         * set.
          */
         OPTIMISTIC
     }
@@ -53,7 +54,7 @@ public record OfferTerms(
         return new OfferTerms(constraints, slice, minAllocatable, other);
     }
 
-    /** Whether what it is offered is offered to others, too. */
+    /** Returns whether offered resources may be offered to other frameworks concurrently. */
     public boolean optimistic() {
         return holding == Holding.OPTIMISTIC && slice.isEmpty();
     }

@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names an operation on resources, unique within its framework; the framework's own choice. */
+/** The ID of a resource operation, chosen by the framework and unique within it. */
 public record OperationId(String value) implements Id {
     public OperationId {
         Ids.check("OperationId", value);

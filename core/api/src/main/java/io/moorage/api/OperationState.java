@@ -1,19 +1,19 @@
 package io.moorage.api;
 
-/** What became of an operation on resources; names are Mesos' own. */
+/** The state of a resource operation. Names match Mesos. */
 public enum OperationState {
-    /** It is done and durable. */
+    /** The operation was applied and is durable. */
     OPERATION_FINISHED,
-    /** It was wrong; nothing of it is done. */
+    /** The operation was invalid and had no effect. */
     OPERATION_ERROR,
-    /** The agent was gone; nothing of it is done. */
+    /** The agent was gone, and the operation had no effect. */
     OPERATION_DROPPED,
-    /** Nothing is known of it, and its agent is unreachable. Only to who asks. */
+    /** The operation is unknown and its agent is unreachable. Reported only by reconciliation. */
     OPERATION_UNREACHABLE,
-    /** Nothing is known of it, and its agent was marked gone. Only to who asks. */
+    /** The operation is unknown and its agent was marked gone. Reported only by reconciliation. */
     OPERATION_GONE_BY_OPERATOR,
-    /** Nothing is known of it, and its agent has not come back to this master yet. Only to who asks. */
+    /** The operation is unknown and its agent has not reregistered yet. Reported only by reconciliation. */
     OPERATION_RECOVERING,
-    /** Nothing is known of it: it never was, or its status was acknowledged. Only to who asks. */
+    /** The operation never existed, or its status was already acknowledged. Reported only by reconciliation. */
     OPERATION_UNKNOWN
 }

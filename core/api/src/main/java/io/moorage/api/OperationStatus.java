@@ -3,12 +3,12 @@ package io.moorage.api;
 import java.util.Optional;
 
 /**
- * What became of an operation that had an id.
+ * The status of an operation that has an ID.
  *
- * @param message empty, or why it was not done
- * @param converted what the operation made; nothing unless it is finished
- * @param agentId absent if its offers were void
- * @param uuid present if it is told again until it is acknowledged
+ * @param message the reason the operation was not applied, or an empty string
+ * @param converted the resulting resources; empty unless the operation finished
+ * @param agentId the agent, or empty if the offers were invalid
+ * @param uuid present if the status is resent until acknowledged
  */
 public record OperationStatus(
         OperationId operationId,
@@ -22,7 +22,7 @@ public record OperationStatus(
         uuid = uuid == null ? Optional.empty() : uuid;
     }
 
-    /** One that is told once. */
+    /** Creates a status that is sent once and needs no acknowledgement. */
     public OperationStatus(
             OperationId operationId,
             OperationState state,
@@ -32,7 +32,7 @@ public record OperationStatus(
         this(operationId, state, message, converted, agentId, Optional.empty());
     }
 
-    /** The same, told to who asks. */
+    /** Returns a copy without a UUID, for use in a reconciliation response. */
     public OperationStatus withoutUuid() {
         return new OperationStatus(operationId, state, message, converted, agentId);
     }

@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names a plugin, as its descriptor does ({@code service}, {@code cron}, {@code batch}). */
+/** The ID of a plugin, as given in its descriptor, such as {@code service}, {@code cron} or {@code batch}. */
 public record PluginId(String value) implements Id {
     public PluginId {
         Ids.check("PluginId", value);

@@ -6,10 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a role and all roles below it are promised together, and what they may hold at most. Amounts of scalar resources by name.
+ * The resource guarantees and limits of a role and its descendants combined, as scalar amounts by name.
  *
- * @param guarantees a resource that is not named is not promised
- * @param limits a resource that is not named has no limit; one whose limit is zero is not to be had
+ * @param guarantees the guaranteed amounts; an omitted resource has no guarantee
+ * @param limits the maximum amounts; an omitted resource is unlimited, and a limit of zero denies the resource
  */
 public record Quota(SortedMap<String, Scalar> guarantees, SortedMap<String, Scalar> limits) {
     public static final Quota NONE = new Quota(new TreeMap<>(), new TreeMap<>());
@@ -45,19 +45,19 @@ public record Quota(SortedMap<String, Scalar> guarantees, SortedMap<String, Scal
         return Collections.unmodifiableSortedMap(kept);
     }
 
-    /** In thousandths; 0 if it is not promised. */
+    /** Returns the guarantee in thousandths, or 0 if there is none. */
     public long guarantee(String resource) {
         var amount = guarantees.get(resource);
         return amount == null ? 0 : amount.thousandths();
     }
 
-    /** In thousandths; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the limit in thousandths, or {@link Long#MAX_VALUE} if there is none. */
     public long limit(String resource) {
         var amount = limits.get(resource);
         return amount == null ? Long.MAX_VALUE : amount.thousandths();
     }
 
-    /** As people read it: {@code guarantee cpus:4; limit cpus:8, mem:1024}. */
+    /** Returns a readable form, such as {@code guarantee cpus:4; limit cpus:8, mem:1024}. */
     @Override
     public String toString() {
         return equals(NONE) ? "none" : "guarantee %s; limit %s".formatted(text(guarantees), text(limits));

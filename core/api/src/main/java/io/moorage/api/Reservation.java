@@ -6,14 +6,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sets resources apart for a role and the roles below it.
+ * A reservation of resources for a role and its descendants.
  *
- * @param role for whom; never {@code *}
- * @param principal who made it; a dynamic one only
- * @param labels sorted by key; free text of who made it
+ * @param role the owning role; never {@code *}
+ * @param principal the principal that made the reservation; dynamic reservations only
+ * @param labels free-form labels set by the creator, sorted by key
  */
 public record Reservation(Type type, Role role, Optional<String> principal, SortedMap<String, String> labels) {
-    /** STATIC stands in an agent's configuration and stays; DYNAMIC is made and undone by operations. */
+    /**
+     * The origin of a reservation. STATIC reservations are fixed in the agent's configuration. DYNAMIC reservations are
+     * created and removed by operations.
+     */
     public enum Type {
         STATIC,
         DYNAMIC
@@ -35,7 +38,7 @@ public record Reservation(Type type, Role role, Optional<String> principal, Sort
         return new Reservation(Type.DYNAMIC, role, principal, new TreeMap<>());
     }
 
-    /** As Mesos prints: {@code (DYNAMIC,web,ops)}. */
+    /** Returns the Mesos text form, such as {@code (DYNAMIC,web,ops)}. */
     @Override
     public String toString() {
         var text = new StringBuilder("(").append(type).append(',').append(role.value());

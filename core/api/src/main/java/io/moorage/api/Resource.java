@@ -5,9 +5,10 @@ import io.moorage.api.Value.Text;
 import java.util.Comparator;
 
 /**
- * An amount of one name and one kind.
+ * An amount of a named resource of a single {@link ResourceKind}.
  *
- * @param count how often it is held, for kinds that are indivisible: a shared volume that two tasks hold has 2; else 1
+ * @param count the number of copies of an indivisible resource, such as 2 for a shared volume held by two tasks;
+ *     otherwise 1
  */
 public record Resource(String name, Value value, ResourceKind kind, int count) implements Comparable<Resource> {
     private static final Comparator<Resource> ORDER = Comparator.comparing(Resource::kind)
@@ -45,7 +46,7 @@ public record Resource(String name, Value value, ResourceKind kind, int count) i
         return new Resource(name, value, other, other.indivisible() ? count : 1);
     }
 
-    /** Sorted in a bundle by kind, name and, of those that are counted, amount. */
+    /** Orders resources by kind, then name, then scalar amount, which distinguishes indivisible resources. */
     @Override
     public int compareTo(Resource other) {
         return ORDER.compare(this, other);

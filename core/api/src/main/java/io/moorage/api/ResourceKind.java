@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What sets resources of one name apart from each other; amounts are added and taken within one kind. Ordered by all that it
- * says, so that bundles of the same are equal.
+ * The properties that distinguish resources with the same name. Amounts are added and subtracted only within a kind.
+ * The ordering uses every component, so bundles with the same contents are equal.
  *
- * @param reservations from the first to the most refined, whose role is the owner; empty if everybody's
- * @param disk only of {@code disk}, and absent for the work directory's
- * @param shared may be held by several tasks at once; a persistent volume only
- * @param revocable may be taken back at any time
+ * @param reservations the reservations from least to most refined; the last role is the owner. Empty if unreserved
+ * @param disk the disk information, for {@code disk} resources only; empty for the disk of the work directory
+ * @param shared whether several tasks may hold the resource at once; persistent volumes only
+ * @param revocable whether the resource may be reclaimed at any time
  */
 public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, boolean shared, boolean revocable)
         implements Comparable<ResourceKind> {
@@ -31,17 +31,20 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
         return new ResourceKind(List.of(), Optional.of(disk), false, false);
     }
 
-    /** The most refined reservation, which is the one that counts. */
+    /** Returns the most refined reservation, which determines the owner. */
     public Optional<Reservation> reservation() {
         return reservations.isEmpty() ? Optional.empty() : Optional.of(reservations.get(reservations.size() - 1));
     }
 
-    /** Whether a framework of that role may be offered it: it is everybody's, the role's own, or of a role above. */
+    /** Returns whether this kind is unreserved, or reserved for the role or one of its ancestors. */
     public boolean allocatableTo(Role role) {
         return reservation().map(owner -> role.within(owner.role())).orElse(true);
     }
 
-    /** Whether a framework with these capabilities is offered it: what can be taken back, is shared or reserved twice is for those who say that they know. */
+    /**
+     * Returns whether this kind may be offered to a framework with the given capabilities. Revocable resources, shared
+     * resources and refined reservations each require the matching capability.
+     */
     public boolean knownTo(Set<FrameworkCapability> capabilities) {
         return (!revocable || capabilities.contains(FrameworkCapability.REVOCABLE_RESOURCES))
                 && (!shared || capabilities.contains(FrameworkCapability.SHARED_RESOURCES))
@@ -52,7 +55,7 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
         return disk.flatMap(Disk::persistence).isPresent();
     }
 
-    /** Whether an operation made it: it is reserved dynamically, or a volume. */
+    /** Returns whether this kind results from an operation: a dynamic reservation or a persistent volume. */
     public boolean converted() {
         return persistent()
                 || reservations.stream().anyMatch(reservation -> reservation.type() == Reservation.Type.DYNAMIC);
@@ -69,7 +72,10 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
                 revocable);
     }
 
-    /** Whether it is taken whole or not at all: volumes, mounts and block devices. Equal ones are counted, not added. */
+    /**
+     * Returns whether this kind must be allocated whole, as volumes, mounts and block devices are. Equal indivisible
+     * resources are counted instead of summed.
+     */
     public boolean indivisible() {
         return disk.isPresent()
                 && (persistent()
@@ -79,7 +85,7 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
                                 .isPresent());
     }
 
-    /** The same, reserved once more. */
+    /** Returns a copy with the given reservation added as the most refined. */
     public ResourceKind push(Reservation refined) {
         var stack = new ArrayList<>(reservations);
         stack.add(refined);
@@ -87,9 +93,9 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
     }
 
     /**
-     * The same without its most refined reservation.
+     * Returns a copy without the most refined reservation.
      *
-     * @throws IllegalArgumentException if it has none
+     * @throws IllegalArgumentException if this kind is unreserved
      */
     public ResourceKind pop() {
         if (reservations.isEmpty()) {
@@ -98,7 +104,7 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
         return new ResourceKind(reservations.subList(0, reservations.size() - 1), disk, shared, revocable);
     }
 
-    /** The same kind on another disk, or with another volume; a kind without a volume is not shared. */
+    /** Returns a copy with the given disk information and sharing. A kind without a volume must not be shared. */
     public ResourceKind on(Optional<Disk> other, boolean nowShared) {
         return new ResourceKind(reservations, other, nowShared, revocable);
     }
@@ -163,7 +169,10 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
         });
     }
 
-    /** As it stands behind a name: {@code (web)}, {@code (reservations: [(STATIC,web), (DYNAMIC,web/eu,ops)])[data:path]<SHARED>}. */
+    /**
+     * Returns the suffix printed after a resource name, such as {@code (web)} or {@code (reservations: [(STATIC,web),
+     * (DYNAMIC,web/eu,ops)])[data:path]<SHARED>}.
+     */
     @Override
     public String toString() {
         var text = new StringBuilder();

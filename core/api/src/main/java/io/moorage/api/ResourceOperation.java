@@ -4,8 +4,8 @@ import io.moorage.api.Value.Scalar;
 import java.util.Optional;
 
 /**
- * Turns resources of one kind into another kind of the same amount, as Mesos' offer operations do: a bundle that
- * {@linkplain Resources#apply applies} it loses what is consumed and gets what is converted.
+ * An operation that converts resources to another kind without changing their amount, like a Mesos offer operation.
+ * {@linkplain Resources#apply Applying} it removes the consumed resources and adds the converted ones.
  */
 public sealed interface ResourceOperation {
     Resources consumed();
@@ -13,13 +13,14 @@ public sealed interface ResourceOperation {
     Resources converted();
 
     /**
-     * Reserves, or makes other reservations of those that there are.
+     * An operation that creates reservations or replaces existing ones.
      *
-     * @param source as they are before, all reserved alike; absent: as {@code resources} without their last reservation
-     * @param resources as they are afterwards
+     * @param source the resources before the operation, all with the same reservations; if empty, {@code resources}
+     *     without their last reservation
+     * @param resources the resources after the operation
      */
     record Reserve(Optional<Resources> source, Resources resources) implements ResourceOperation {
-        /** Reserves once more. */
+        /** Creates an operation that adds the last reservation of the given resources. */
         public Reserve(Resources resources) {
             this(Optional.empty(), resources);
         }
@@ -36,9 +37,9 @@ public sealed interface ResourceOperation {
     }
 
     /**
-     * Takes the most refined reservation away.
+     * An operation that removes the most refined reservation.
      *
-     * @param resources as they are before
+     * @param resources the resources before the operation
      */
     record Unreserve(Resources resources) implements ResourceOperation {
         @Override
@@ -53,9 +54,9 @@ public sealed interface ResourceOperation {
     }
 
     /**
-     * Makes persistent volumes of reserved disk.
+     * An operation that creates persistent volumes on reserved disk.
      *
-     * @param volumes as they are afterwards
+     * @param volumes the volumes to create
      */
     record Create(Resources volumes) implements ResourceOperation {
         @Override
@@ -70,9 +71,9 @@ public sealed interface ResourceOperation {
     }
 
     /**
-     * Wipes persistent volumes.
+     * An operation that destroys persistent volumes and erases their data.
      *
-     * @param volumes as they are before, each as often as it is held
+     * @param volumes the volumes to destroy, including every held copy
      */
     record Destroy(Resources volumes) implements ResourceOperation {
         @Override
@@ -87,15 +88,15 @@ public sealed interface ResourceOperation {
     }
 
     /**
-     * Makes a volume larger by disk of its own kind.
+     * An operation that enlarges a volume with disk of the same kind.
      *
-     * @param volume as it is before
+     * @param volume the volume before the operation
      */
     record Grow(Resource volume, Scalar addition) implements ResourceOperation {
         /**
-         * By disk that was named with its kind.
+         * Returns an operation that adds the given disk resource to the volume.
          *
-         * @throws IllegalArgumentException in Mesos' words if the volume does not lie on such disk
+         * @throws IllegalArgumentException with the Mesos error message, if the volume is on a different kind of disk
          */
         public static Grow by(Resource volume, Resource addition) {
             if (addition.value() instanceof Scalar amount
@@ -118,9 +119,9 @@ public sealed interface ResourceOperation {
     }
 
     /**
-     * Makes a volume smaller; what it loses is disk of its own kind.
+     * An operation that shrinks a volume and releases the difference as disk of the same kind.
      *
-     * @param volume as it is before
+     * @param volume the volume before the operation
      */
     record Shrink(Resource volume, Scalar subtraction) implements ResourceOperation {
         @Override
@@ -135,7 +136,7 @@ public sealed interface ResourceOperation {
         }
     }
 
-    /** Why a bundle cannot apply it; empty if it can. */
+    /** Returns the reason this operation cannot be applied to the pool, or empty if it can. */
     default Optional<String> problem(Resources pool) {
         return OperationRules.problem(this, pool);
     }

@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Whether resources that someone wrote make sense, in Mesos' order of rules; the first problem is the answer, as a sentence.
- * Bundles that come from outside are asked before they are counted with.
+ * Validation of user-supplied resources. Rules run in the same order as in Mesos, and the first violation is returned
+ * as an error message. Validate external input before using it in arithmetic.
  */
 public final class ResourceRules {
-    /** How many names and kinds one bundle from outside may hold. */
+    /** The maximum number of name and kind combinations in a user-supplied bundle. */
     public static final int RESOURCES_MAX = 1_000;
 
-    /** How many separate ranges one resource from outside may hold. */
+    /** The maximum number of disjoint ranges in a user-supplied resource. */
     public static final int RANGES_MAX = 10_000;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.\\-/]+");
 
     private ResourceRules() {}
 
-    /** Why the bundle makes no sense; empty if it does. */
+    /** Returns the first validation error, or empty if the resources are valid. */
     public static Optional<String> problem(Resources resources) {
         if (resources.byName().size() + resources.special().size() > RESOURCES_MAX) {
             return Optional.of("A resource list can contain at most %d resources; got %d."
@@ -38,7 +38,7 @@ public final class ResourceRules {
                 .or(() -> doubledVolume(resources));
     }
 
-    /** Why a task cannot hold the bundle though it makes sense; empty if it can. */
+    /** Returns the reason a task cannot use these otherwise valid resources, or empty if it can. */
     public static Optional<String> taskProblem(Resources resources) {
         for (var resource : resources.special()) {
             boolean mixed = resource.kind().revocable()

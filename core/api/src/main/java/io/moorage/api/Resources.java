@@ -17,19 +17,20 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A bundle of resources, as an agent has, an offer holds and a task needs. Immutable; empty values are left out, so two
- * bundles that hold the same are equal.
+ * An immutable bundle of resources, such as those of an agent, offer or task. Empty values are dropped, so bundles with
+ * the same contents are equal.
  *
- * <p>Plain resources (everybody's, on the agent's own disk, for as long as wanted) stand by name; what is reserved, revocable,
- * shared or on a disk of its own stands beside them by its {@link ResourceKind}. Reading by name means the plain ones, which is
- * what a task may ask for without naming a kind; {@link #flattened} and {@link #scalars} add up over all kinds.
+ * <p><em>Plain</em> resources are unreserved, non-revocable and, for disk, on the agent's root disk. They are indexed
+ * by name. Resources that are reserved, revocable, shared or on a separate disk are stored with their
+ * {@link ResourceKind}. Lookups by name return only plain resources, which a task can request without specifying a
+ * kind. {@link #flattened} and {@link #scalars} sum over all kinds.
  *
- * <p>The role that a bundle is allocated to (Mesos' allocation info) is not part of it: an offer has one role for all that it
- * holds, so equal resources stay equal whoever holds them.
+ * <p>A bundle does not record the role it is allocated to (Mesos' allocation info). Each offer has a single role
+ * instead, so equality does not depend on the holder.
  *
- * @param byName the plain ones, sorted by name; {@code mem} and {@code disk} in MiB, {@code cpus} in cores, {@code ports} as
- *     ranges
- * @param special the others, sorted and added up; one name has one shape over all kinds
+ * @param byName the plain resources, sorted by name; {@code mem} and {@code disk} in MiB, {@code cpus} in cores,
+ *     {@code ports} as ranges
+ * @param special all other resources, sorted and merged; a name has the same value type in every kind
  */
 public record Resources(SortedMap<String, Value> byName, List<Resource> special) {
     public static final String CPUS = "cpus";
@@ -92,12 +93,12 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return new Resources(new TreeMap<>(byName));
     }
 
-    /** {@code cpus} in cores, {@code memMib} and {@code diskMib} in MiB. */
+    /** Returns plain resources with {@code cpus} in cores, and {@code memMib} and {@code diskMib} in MiB. */
     public static Resources of(double cpus, double memMib, double diskMib) {
         return of(Map.of(CPUS, Scalar.of(cpus), MEM, Scalar.of(memMib), DISK, Scalar.of(diskMib)));
     }
 
-    /** All of these, of any kind, added up. */
+    /** Returns the sum of the given resources, which may be of any kind. */
     public static Resources of(Collection<Resource> resources) {
         return new Resources(new TreeMap<>(), List.copyOf(resources));
     }
@@ -108,7 +109,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return new Resources(changed, special);
     }
 
-    /** These and one more. */
+    /** Returns this bundle plus the given resource. */
     public Resources with(Resource resource) {
         return plus(of(List.of(resource)));
     }
@@ -122,7 +123,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return new Resources(sum, SpecialArithmetic.plus(special, other.special));
     }
 
-    /** All of them together. */
+    /** Returns the sum of the given bundles. */
     public static Resources sum(Collection<Resources> all) {
         var sum = new TreeMap<String, Value>();
         List<Resource> special = List.of();
@@ -134,9 +135,9 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     }
 
     /**
-     * What is left without {@code other}.
+     * Returns this bundle minus {@code other}.
      *
-     * @throws IllegalArgumentException if a scalar of {@code other} is larger than ours: check {@link #contains} first
+     * @throws IllegalArgumentException if a scalar would become negative; check {@link #contains} first
      */
     public Resources minus(Resources other) {
         if (other.isEmpty()) {
@@ -155,7 +156,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return new Resources(rest, SpecialArithmetic.minus(special, other.special));
     }
 
-    /** What is left without {@code other}; where {@code other} has more, nothing is left. */
+    /** Returns this bundle minus {@code other}, clamping each amount at zero. */
     @SuppressWarnings("ReferenceEquality") // an agent is often offered as the very bundle that is free of it
     public Resources minusUpTo(Resources other) {
         if (other == this) {
@@ -170,29 +171,32 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return new Resources(rest, SpecialArithmetic.minusUpTo(special, other.special));
     }
 
-    /** What can be held while others hold {@code held}: what is shared is there all the same. */
+    /** Returns the resources still available while {@code held} is in use. Shared resources remain available. */
     public Resources beside(Resources held) {
         return special.isEmpty() || shared().isEmpty()
                 ? minusUpTo(held)
                 : exclusive().minusUpTo(held).plus(shared());
     }
 
-    /** These; nothing if all of it is shared, which is only offered along with something else. */
+    /** Returns this bundle, or {@link #NONE} if it contains only shared resources, which are never offered alone. */
     public Resources offerable() {
         return special.isEmpty() || !exclusive().isEmpty() ? this : NONE;
     }
 
-    /** What can be offered while others hold {@code held}. */
+    /** Returns the resources that can be offered while {@code held} is in use. */
     public Resources offerableBeside(Resources held) {
         return beside(held).offerable();
     }
 
-    /** What both hold. */
+    /** Returns the resources contained in both bundles. */
     public Resources intersect(Resources other) {
         return minusUpTo(minusUpTo(other));
     }
 
-    /** Whether all of {@code other} is in here, kind by kind; a value of another shape never is. */
+    /**
+     * Returns whether this bundle contains all of {@code other}, compared per kind. Values of different types never
+     * match.
+     */
     public boolean contains(Resources other) {
         for (var entry : other.byName.entrySet()) {
             var mine = byName.get(entry.getKey());
@@ -203,7 +207,10 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return SpecialArithmetic.contains(special, other.special);
     }
 
-    /** The amounts that add up over agents, which ports and sets do not: by name alone, over all kinds. */
+    /**
+     * Returns the scalar amounts by name, summed over all kinds. Unlike ports and sets, scalars can be summed across
+     * agents.
+     */
     public Resources scalars() {
         if (!special.isEmpty()) {
             return flattened().scalars();
@@ -213,7 +220,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return kept.size() == byName.size() ? this : new Resources(kept);
     }
 
-    /** All of it by name alone, as if everything were plain; what is shared counts once. */
+    /** Returns all resources as plain resources, summed by name. Each shared resource counts once. */
     public Resources flattened() {
         return special.isEmpty() ? this : map(Resources::plain);
     }
@@ -228,7 +235,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
                 : resource.with(ResourceKind.PLAIN);
     }
 
-    /** Every resource, the plain ones first. */
+    /** Returns all resources, plain ones first. */
     public Stream<Resource> stream() {
         return Stream.concat(
                 byName.entrySet().stream()
@@ -240,7 +247,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return of(stream().map(change).toList());
     }
 
-    /** Those whose kind is wanted. */
+    /** Returns the resources whose kind matches the predicate. */
     public Resources filter(Predicate<ResourceKind> wanted) {
         boolean plain = byName.isEmpty() || wanted.test(ResourceKind.PLAIN);
         var kept = special.stream()
@@ -249,12 +256,12 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return plain && kept.size() == special.size() ? this : new Resources(plain ? byName : new TreeMap<>(), kept);
     }
 
-    /** What a framework of that role may be offered: what is nobody's own, the role's, and that of the roles above it. */
+    /** Returns the resources that are unreserved, or reserved for the role or one of its ancestors. */
     public Resources allocatableTo(Role role) {
         return special.isEmpty() ? this : filter(kind -> kind.allocatableTo(role));
     }
 
-    /** What a framework with these capabilities may be offered. */
+    /** Returns the resources that may be offered to a framework with the given capabilities. */
     public Resources knownTo(Set<FrameworkCapability> capabilities) {
         return special.isEmpty() ? this : filter(kind -> kind.knownTo(capabilities));
     }
@@ -263,7 +270,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return filter(kind -> kind.reservations().isEmpty());
     }
 
-    /** What is reserved to exactly that role. */
+    /** Returns the resources reserved for exactly the given role. */
     public Resources reserved(Role role) {
         return filter(kind ->
                 kind.reservation().filter(owner -> owner.role().equals(role)).isPresent());
@@ -281,17 +288,20 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return filter(ResourceKind::persistent);
     }
 
-    /** What operations made of it. */
+    /** Returns the resources produced by operations: dynamic reservations and persistent volumes. */
     public Resources converted() {
         return special.isEmpty() ? NONE : filter(ResourceKind::converted);
     }
 
-    /** The same amounts before any operation. */
+    /** Returns the same amounts with all dynamic reservations and persistent volumes removed. */
     public Resources configured() {
         return map(resource -> resource.with(resource.kind().configured()));
     }
 
-    /** These, as an agent is configured, with what operations made of some of them in its place; never throws. */
+    /**
+     * Treats this bundle as an agent's configured resources and replaces the matching part with the given results of
+     * operations. Never throws.
+     */
     public Resources withConverted(Resources converted) {
         return converted.isEmpty() ? this : minusUpTo(converted.configured()).plus(converted);
     }
@@ -300,12 +310,12 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return filter(ResourceKind::shared);
     }
 
-    /** What one holds at a time. */
+    /** Returns the resources that are not shared. */
     public Resources exclusive() {
         return special.isEmpty() ? this : filter(kind -> !kind.shared());
     }
 
-    /** The same, each shared volume once: two offers of an agent have the same ones. */
+    /** Returns a copy with each shared volume counted once. Offers for the same agent repeat its shared volumes. */
     public Resources withSharedOnce() {
         return special.isEmpty()
                 ? this
@@ -314,24 +324,26 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
                         : resource);
     }
 
-    /** All of it reserved once more, for a role at or below that of its owner. */
+    /**
+     * Returns a copy with the reservation added to every resource. Its role must be the current owner or a descendant.
+     */
     public Resources reserve(Reservation reservation) {
         return map(resource -> resource.with(resource.kind().push(reservation)));
     }
 
     /**
-     * All of it without its most refined reservation.
+     * Returns a copy with the most refined reservation removed from every resource.
      *
-     * @throws IllegalArgumentException if some of it is not reserved
+     * @throws IllegalArgumentException if any resource is unreserved
      */
     public Resources unreserve() {
         return map(resource -> resource.with(resource.kind().pop()));
     }
 
     /**
-     * After an operation.
+     * Returns the result of applying the operation to this bundle.
      *
-     * @throws IllegalArgumentException if what it consumes is not here: check {@link #contains} first
+     * @throws IllegalArgumentException if the consumed resources are missing; check {@link #contains} first
      */
     public Resources apply(ResourceOperation operation) {
         if (!contains(operation.consumed())) {
@@ -342,8 +354,9 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     }
 
     /**
-     * Chooses so much of ours, whatever kind it is asked as: from the most refined reservation first and from the plain last.
-     * Revocable and shared resources, volumes and disks of their own are never chosen this way. Empty if there is not enough.
+     * Selects the wanted amounts from this bundle, or returns empty if it has too little. The kinds in {@code wanted}
+     * are ignored: the most refined reservations are used first and plain resources last. Revocable resources, shared
+     * resources, volumes and separate disks are never selected.
      */
     public Optional<Resources> find(Resources wanted) {
         var asked = wanted.flattened();
@@ -373,22 +386,25 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return byName.isEmpty() && special.isEmpty();
     }
 
-    /** The plain scalar of that name in thousandths, 0 if there is none. */
+    /** Returns the named plain scalar in thousandths, or 0 if there is none. */
     public long thousandths(String name) {
         return byName.get(name) instanceof Scalar scalar ? scalar.thousandths() : 0;
     }
 
-    /** The plain scalar of that name in units, 0 if there is none. */
+    /** Returns the named plain scalar in units, or 0 if there is none. */
     public double units(String name) {
         return thousandths(name) / 1000.0;
     }
 
-    /** The plain ports, empty if there are none. */
+    /** Returns the plain ports, which may be empty. */
     public Ranges ports() {
         return byName.get(PORTS) instanceof Ranges ranges ? ranges : new Ranges(List.of());
     }
 
-    /** As Mesos prints and {@code --resources} reads: {@code cpus:2; mem:1024; ports:[31000-32000]; cpus(web):4}. */
+    /**
+     * Returns the Mesos text form that {@code --resources} accepts, such as
+     * {@code cpus:2; mem:1024; ports:[31000-32000]; cpus(web):4}.
+     */
     @Override
     public String toString() {
         var text = new StringBuilder();

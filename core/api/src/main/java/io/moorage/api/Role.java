@@ -3,14 +3,17 @@ package io.moorage.api;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/** A share of the cluster that frameworks subscribe to; components are separated by slashes. {@code *} is the default. */
+/**
+ * A named share of the cluster to which frameworks subscribe. Roles form a hierarchy, with components separated by
+ * slashes. The default role is {@code *}.
+ */
 public record Role(String value) implements Id {
     private static final String COMPONENT = "(?!\\.{1,2}(?:/|$))[^-\\s\\p{Cntrl}/*][^\\s\\p{Cntrl}/*]*";
     private static final Pattern PATH = Pattern.compile("%1$s(/%1$s)*".formatted(COMPONENT));
 
     public static final Role DEFAULT = new Role("*");
 
-    /** A role comes before those below it, and these before its next sibling. */
+    /** Depth-first order: a role, then its descendants, then its next sibling. */
     public static final Comparator<Role> BY_TREE = Comparator.comparing(role -> role.value.replace('/', '\0'));
 
     public Role {
@@ -21,7 +24,7 @@ public record Role(String value) implements Id {
         }
     }
 
-    /** Whether it is that role or lies below it. */
+    /** Returns whether this role is the given role or one of its descendants. */
     public boolean within(Role above) {
         int length = above.value.length();
         return value.startsWith(above.value) && (value.length() == length || value.charAt(length) == '/');

@@ -1,20 +1,19 @@
 package io.moorage.api;
 
 /**
- * How much the tasks of a role, and of all roles below it that have none of their own, count against those of others when there is not
- * enough for all.
+ * The priority of a role's tasks when resources are scarce. Descendant roles inherit it unless they have their own.
  *
- * @param value a role that is starved may have tasks of a lower one ended
- * @param preemptible whether tasks of the role may be ended for roles of a higher one
+ * @param value the priority; a starved role may preempt tasks of lower priority
+ * @param preemptible whether the role's tasks may be killed in favor of a higher-priority role
  */
 public record RolePriority(int value, boolean preemptible) {
     public static final int MIN = -1_000;
     public static final int MAX = 1_000;
 
-    /** Of a role of which, and above which, nobody said anything. */
+    /** The priority used when neither a role nor any ancestor has one configured. */
     public static final RolePriority DEFAULT = new RolePriority(0, false);
 
-    /** A task that has this label with the value {@code true} is preemptible whatever is said of its role. */
+    /** The label that, when set to {@code true}, makes a task preemptible regardless of its role. */
     public static final String PREEMPTIBLE_LABEL = "preemptible";
 
     public RolePriority {
@@ -24,7 +23,7 @@ public record RolePriority(int value, boolean preemptible) {
         }
     }
 
-    /** As people read it: {@code 10}, or {@code 10, preemptible}. */
+    /** Returns a readable form, such as {@code 10} or {@code 10, preemptible}. */
     @Override
     public String toString() {
         return preemptible ? value + ", preemptible" : Integer.toString(value);

@@ -7,13 +7,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks an SPI type that plugin authors may rely on: within one major version it is only added to, and code compiled
- * against it goes on working. Types nested in a marked type share its mark.
+ * Marks an SPI type that plugin authors can rely on. Within a major version, changes are additive and compiled code
+ * keeps working. The annotation also applies to nested types.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Stable {
-    /** The first version of Moorage that made this promise, such as {@code "0.1"}. */
+    /** The first Moorage version in which the type was stable, such as {@code "0.1"}. */
     String since();
 }

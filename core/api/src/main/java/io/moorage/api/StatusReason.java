@@ -1,6 +1,9 @@
 package io.moorage.api;
 
-/** Why a task is in its state; Mesos' names without their prefix {@code REASON_}, in the order of their numbers. */
+/**
+ * The reason for a task's state. Constants have their Mesos names without the {@code REASON_} prefix and are ordered by
+ * their Mesos numbers.
+ */
 public enum StatusReason {
     COMMAND_EXECUTOR_FAILED,
     EXECUTOR_TERMINATED,

@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Who made a status; Mesos' names without their prefix {@code SOURCE_}. */
+/** The component that generated a status. Names match Mesos without the {@code SOURCE_} prefix. */
 public enum StatusSource {
     MASTER,
     AGENT,

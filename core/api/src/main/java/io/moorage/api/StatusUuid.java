@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names one status update of an agent, so that it is acknowledged end to end. A UUID as text. */
+/** The UUID of an agent's status update in text form, used for end-to-end acknowledgement. */
 public record StatusUuid(String value) implements Id {
     public StatusUuid {
         Ids.check("StatusUuid", value);

@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** Names a task; chosen by its framework, unique among that framework's live tasks. */
+/** The ID of a task, chosen by the framework and unique among its live tasks. */
 public record TaskId(String value) implements Id {
     public TaskId {
         Ids.check("TaskId", value);

@@ -6,12 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a framework asks an agent to run.
+ * The description of a task that a framework launches on an agent.
  *
- * @param killGracePeriod between the polite and the final signal; absent means the agent's default
- * @param maxCompletionTime for how long it may run before it is ended and counts as failed; 0 means for ever
- * @param check what its framework wants to be told of it while it runs
- * @param limits how far it may go beyond its resources
+ * @param killGracePeriod the time between the termination signal and the forced kill, or empty for the agent's default
+ * @param maxCompletionTime the run time after which the task is killed and reported as failed; 0 means unlimited
+ * @param check a check whose results are reported to the framework while the task runs
+ * @param limits the limits up to which the task may exceed its resources
  */
 public record TaskInfo(
         TaskId taskId,
@@ -36,7 +36,7 @@ public record TaskInfo(
         limits = limits == null ? TaskLimits.NONE : limits;
     }
 
-    /** One that may run for ever, and of which nothing is told but its state and its health. */
+    /** Creates a task with no maximum completion time, check or limits. */
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -64,7 +64,7 @@ public record TaskInfo(
                 TaskLimits.NONE);
     }
 
-    /** One that does not say how it is found. */
+    /** Creates a task with no discovery information, maximum completion time, check or limits. */
     public TaskInfo(
             TaskId taskId,
             String name,
@@ -88,17 +88,17 @@ public record TaskInfo(
                 Optional.empty());
     }
 
-    /** The same task with other resources. */
+    /** Returns a copy with the given resources. */
     public TaskInfo with(Resources others) {
         return with(others, maxCompletionTime, check, limits);
     }
 
-    /** The same task with another time to run and another check. */
+    /** Returns a copy with the given maximum completion time and check. */
     public TaskInfo with(Optional<Duration> otherMaxCompletionTime, Optional<CheckInfo> otherCheck) {
         return with(resources, otherMaxCompletionTime, otherCheck, limits);
     }
 
-    /** The same task with other bounds. */
+    /** Returns a copy with the given limits. */
     public TaskInfo with(TaskLimits others) {
         return with(resources, maxCompletionTime, check, others);
     }
@@ -124,7 +124,7 @@ public record TaskInfo(
                 otherLimits);
     }
 
-    /** A plain process: no container, no health check, the agent's own grace period and no labels. */
+    /** Returns a plain process task with the agent's default grace period and no health check or labels. */
     public static TaskInfo process(
             TaskId taskId, String name, AgentId agentId, Resources resources, CommandInfo command) {
         return new TaskInfo(

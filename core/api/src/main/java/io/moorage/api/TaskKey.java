@@ -1,4 +1,4 @@
 package io.moorage.api;
 
-/** Names a task in the whole cluster: task ids are unique only within their framework. */
+/** The cluster-wide identifier of a task. A task ID alone is unique only within its framework. */
 public record TaskKey(FrameworkId frameworkId, TaskId taskId) {}

@@ -3,11 +3,11 @@ package io.moorage.api;
 import java.util.Optional;
 
 /**
- * How much a task may take while others leave it, beyond the resources that are its own. Without one its memory ends where its resources do, and
- * processors that nobody else wants are its.
+ * The limits up to which a task may use idle capacity beyond its allocated resources. By default, memory is limited to
+ * the allocation and the task may use any idle CPU.
  *
- * @param cpuThousandths of processors, {@link #UNBOUNDED} for all that there are
- * @param memBytes beyond which it is out of memory, {@link #UNBOUNDED} for all that there is
+ * @param cpuThousandths the CPU limit in thousandths of a core, or {@link #UNBOUNDED}
+ * @param memBytes the usage in bytes above which the task is out of memory, or {@link #UNBOUNDED}
  */
 public record TaskLimits(Optional<Long> cpuThousandths, Optional<Long> memBytes) {
     public static final long UNBOUNDED = Long.MAX_VALUE;

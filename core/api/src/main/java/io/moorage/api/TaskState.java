@@ -1,6 +1,6 @@
 package io.moorage.api;
 
-/** The states of a task; names, numbers and terminality are Mesos' own. */
+/** The state of a task. Names, numbers and the set of terminal states match Mesos. */
 public enum TaskState {
     TASK_STAGING(6, false),
     TASK_STARTING(0, false),
@@ -25,12 +25,12 @@ public enum TaskState {
         this.terminal = terminal;
     }
 
-    /** The number on Mesos' wire. */
+    /** Returns the number of this state in the Mesos protocol. */
     public int number() {
         return number;
     }
 
-    /** Whether the task holds no resources any more and will not change again. */
+    /** Returns whether the task has released its resources and will not change state again. */
     public boolean terminal() {
         return terminal;
     }

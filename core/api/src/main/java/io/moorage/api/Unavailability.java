@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * From when and for how long something cannot be used; Mesos' {@code Unavailability}.
+ * A period during which resources cannot be used, as in Mesos' {@code Unavailability}.
  *
- * @param duration absent: nobody knows
+ * @param duration the length of the period, or empty if unknown
  */
 public record Unavailability(Instant start, Optional<Duration> duration) {
     private static final Instant EARLIEST = Instant.EPOCH;
@@ -32,7 +32,7 @@ public record Unavailability(Instant start, Optional<Duration> duration) {
         }
     }
 
-    /** When it ends, if anybody knows. */
+    /** Returns the end of the period, or empty if the duration is unknown. */
     public Optional<Instant> end() {
         return duration.map(start::plus);
     }

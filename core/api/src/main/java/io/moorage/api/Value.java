@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A value of a resource or an attribute, in Mesos' four shapes. Immutable. */
+/** An immutable resource or attribute value of one of the four Mesos types: scalar, ranges, set or text. */
 public sealed interface Value {
     /**
-     * An exact amount in thousandths, as Mesos counts: 0.1 + 0.2 is 0.3 and nothing ever drifts.
+     * A fixed-point amount with three decimal places, as in Mesos. Arithmetic is exact: 0.1 + 0.2 equals 0.3.
      *
-     * @param thousandths the amount times 1,000
+     * @param thousandths the amount multiplied by 1,000
      */
     record Scalar(long thousandths) implements Value {
-        /** What one resource may hold at most: about 9 * 10^12 units, so that sums over a cluster stay exact. */
+        /** The maximum amount of one resource, 9 * 10^12 units. The limit keeps cluster-wide sums exact. */
         public static final double UNITS_MAX = 9e12;
 
-        /** Rounds half up to thousandths. */
+        /** Returns the given amount, rounded half up to thousandths. */
         public static Scalar of(double units) {
             if (!(Math.abs(units) <= UNITS_MAX)) {
                 throw new IllegalArgumentException(
@@ -38,7 +38,7 @@ public sealed interface Value {
         }
     }
 
-    /** Closed intervals of whole numbers: sorted, disjoint and not adjacent, whatever order they were given in. */
+    /** A set of closed integer intervals. The constructor sorts them and merges those that overlap or touch. */
     record Ranges(List<Range> ranges) implements Value {
         public Ranges {
             ranges = coalesce(ranges);
@@ -48,7 +48,7 @@ public sealed interface Value {
             return new Ranges(List.of(new Range(begin, end)));
         }
 
-        /** How many whole numbers lie in the ranges. */
+        /** Returns the number of integers in the ranges. */
         public long count() {
             return ranges.stream().mapToLong(Range::count).sum();
         }
@@ -81,7 +81,7 @@ public sealed interface Value {
         }
     }
 
-    /** One closed interval; both ends belong to it. */
+    /** An integer interval that includes both ends. */
     record Range(long begin, long end) {
         public Range {
             if (begin < 0 || end < begin || end > Integer.MAX_VALUE) {
@@ -96,7 +96,7 @@ public sealed interface Value {
         }
     }
 
-    /** A set of names (Mesos' SET), sorted. */
+    /** A sorted set of strings, corresponding to Mesos' SET. */
     record Items(SortedSet<String> items) implements Value {
         public Items {
             items = Collections.unmodifiableSortedSet(new TreeSet<>(items));
@@ -108,7 +108,7 @@ public sealed interface Value {
         }
     }
 
-    /** A text; only attributes have it. */
+    /** A text value, allowed only for attributes. */
     record Text(String text) implements Value {
         @Override
         public String toString() {

@@ -1,4 +1,4 @@
-/** Values that plugins, engines and codecs share: ids, resources, offers, tasks and their statuses. */
+/** Value types shared by plugins, engines and codecs: IDs, resources, offers, tasks and task statuses. */
 @NullMarked
 package io.moorage.api;
 

@@ -9,15 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an allocator decides on: the cluster at one moment, as values. Immutable, and of any size that a cluster has.
+ * An immutable view of the cluster at one moment, and the input of an allocator. Its size grows with the cluster.
  *
- * @param number of the snapshot; each has its own
- * @param agents of which something is free
- * @param claimants by number; those that want nothing, too
- * @param roles of which operators decided something, each before those below it
- * @param total what all agents have, by name
- * @param excluded names of resources that count in nobody's share
- * @param frameworkOffersMax how many unanswered offers one framework may hold, over all its roles
+ * @param number the unique number of this snapshot
+ * @param agents the agents with free resources
+ * @param claimants all claimants ordered by number, including those that want no offers
+ * @param roles the roles that operators have configured, each before its descendants
+ * @param total the total resources of all agents, by name
+ * @param excluded the names of resources excluded from fair-share calculations
+ * @param frameworkOffersMax the maximum number of outstanding offers per framework, across all its roles
  * @since 0.1
  */
 @Experimental(since = "0.1")

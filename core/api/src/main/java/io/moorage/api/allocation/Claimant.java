@@ -15,16 +15,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A framework in one of its roles.
+ * A framework in one of its roles: the unit to which an allocator grants resources.
  *
- * @param number its bit in every {@link ClaimantSet} of the snapshot
- * @param wants whether it is to get offers; what others hold counts in the shares of their roles all the same
- * @param held by its tasks and in its unanswered offers, by name
- * @param offersMade how often it was offered something since its framework came
- * @param offersHeld how many of these it has not answered
- * @param slice the size and the greatest number of offers that it wants; absent: whole agents
- * @param minimum how much is worth an offer to it
- * @param capabilities of its framework: who lacks REVOCABLE_RESOURCES or SHARED_RESOURCES is offered none of these
+ * @param number the claimant's bit index in every {@link ClaimantSet} of the snapshot
+ * @param wants whether the claimant wants offers; its resources count toward its role's share either way
+ * @param held the resources in the claimant's tasks and outstanding offers, by name
+ * @param offersMade the number of offers made to the claimant since its framework was added
+ * @param offersHeld the number of those offers still outstanding
+ * @param slice the requested size and maximum number of offers, or empty for whole agents
+ * @param minimum the minimum offer size
+ * @param capabilities the framework's capabilities; revocable and shared resources require REVOCABLE_RESOURCES and
+ *     SHARED_RESOURCES respectively
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -44,7 +45,7 @@ public record Claimant(
         capabilities = Set.copyOf(capabilities);
     }
 
-    /** Of some of an agent, what it may ever be offered: its own and everybody's, of kinds that it knows. */
+    /** Returns the part of the given resources that this claimant's role and capabilities allow it to receive. */
     public Resources usable(Resources some) {
         return some.allocatableTo(role).knownTo(capabilities);
     }

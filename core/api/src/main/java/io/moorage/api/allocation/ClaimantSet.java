@@ -4,7 +4,7 @@ import io.moorage.api.Experimental;
 import java.util.Arrays;
 
 /**
- * Some of a snapshot's claimants, by number. Immutable.
+ * An immutable set of a snapshot's claimants, identified by number.
  *
  * @since 0.1
  */
@@ -18,7 +18,7 @@ public final class ClaimantSet {
         this.words = words;
     }
 
-    /** Of words of 64 bits, the lowest number first; they are copied. */
+    /** Returns a set from a copy of the given 64-bit words, with the lowest claimant numbers first. */
     public static ClaimantSet ofWords(long[] words) {
         int length = words.length;
         while (length > 0 && words[length - 1] == 0) {

@@ -7,7 +7,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 
 /**
- * One row of a plan, and one offer: that part of what is free of an agent, to a framework in one of its roles.
+ * One row of a plan. It becomes an offer of part of an agent's free resources to a framework in one role.
  *
  * @since 0.1
  */

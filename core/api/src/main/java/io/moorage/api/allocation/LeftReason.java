@@ -3,12 +3,12 @@ package io.moorage.api.allocation;
 import io.moorage.api.Experimental;
 
 /**
- * Why an allocator leaves something that a claimant could have been offered.
+ * An allocator's reason for not offering resources to an eligible claimant.
  *
- * @param sentence in words of whoever asks, with names in single quotes and without a full stop; the first {@link #SENTENCE_MAX}
- *     characters are shown
- * @param untilAnswered whether the claimant is offered something again once its framework has answered the offers that it holds: who
- *     asks is then advised to see to that
+ * @param sentence a user-facing explanation, with names in single quotes and no final period; only the first
+ *     {@link #SENTENCE_MAX} characters are shown
+ * @param untilAnswered whether offers resume once the framework accepts or declines its outstanding offers; if so, the
+ *     user is advised to check those offers
  * @since 0.1
  */
 @Experimental(since = "0.1")

@@ -7,12 +7,12 @@ import io.moorage.api.Resources;
 import java.util.List;
 
 /**
- * An agent of which something is free: connected, and not drained, deactivated or gone.
+ * A connected agent that has free resources and is not drained, deactivated or gone.
  *
- * @param info what it says of itself: all that it has, its attributes, where it is
- * @param free what neither tasks nor unanswered offers hold; never empty
- * @param barred the claimants that rules or their own constraints keep from it
- * @param refused what claimants declined of it
+ * @param info the agent's description, including total resources, attributes and fault domain
+ * @param free the resources not held by tasks or outstanding offers; never empty
+ * @param barred the claimants excluded from this agent by allocation rules or their own offer constraints
+ * @param refused the resources that claimants have declined on this agent
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -22,7 +22,7 @@ public record OfferableAgent(
         refused = List.copyOf(refused);
     }
 
-    /** Whether the claimant refuses so much of it. */
+    /** Returns whether a decline filter of the claimant covers the given resources. */
     public boolean refusedBy(Claimant claimant, Resources part) {
         for (var bundle : refused) {
             if (bundle.refusedBy(claimant, part)) {

@@ -13,14 +13,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A plan that is being made: knows after each grant what is left of agents and quotas, and grants nothing that breaks a rule. What is
- * left to an allocator is the order. Not thread-safe.
+ * A builder of valid allocation plans. It tracks the remaining agent resources and quota after each grant and rejects
+ * grants that violate a rule, so an allocator only has to choose the order. Not thread-safe.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public final class PlanDraft {
-    /** Mistakes that {@link #mistakes} lists at most. */
+    /** The maximum number of violations that {@link #mistakes} returns. */
     public static final int MISTAKES_MAX = 100;
 
     private final AllocationSnapshot snapshot;
@@ -45,7 +45,10 @@ public final class PlanDraft {
         }
     }
 
-    /** What a plan does wrong on its own snapshot, row by row; rows that are wrong count for nothing. At most {@link #MISTAKES_MAX}. */
+    /**
+     * Validates a plan against its snapshot and returns up to {@link #MISTAKES_MAX} violations in row order. Invalid
+     * rows do not affect later rows.
+     */
     public static List<PlanMistake> mistakes(AllocationSnapshot snapshot, List<Grant> plan) {
         record Name(FrameworkId frameworkId, Role role) {}
         var agents = new HashMap<AgentId, OfferableAgent>();
@@ -71,29 +74,32 @@ public final class PlanDraft {
         return mistakes;
     }
 
-    /** What no grant of this plan holds of what is free of the agent. */
+    /** Returns the agent's free resources that this plan has not granted. */
     public Resources left(OfferableAgent agent) {
         return Objects.requireNonNullElse(left.get(agent.id()), agent.free());
     }
 
-    /** Whether some of a guarantee of its roles is owed to the claimant. */
+    /** Returns whether the claimant is entitled to an unmet quota guarantee of its role or an ancestor. */
     public boolean isOwed(Claimant claimant) {
         return quotas.isOwed(claimant.role());
     }
 
-    /** How many offers it would hold unanswered with those of this plan. */
+    /** Returns the number of the claimant's outstanding offers, including the grants in this plan. */
     public int offers(Claimant claimant) {
         return offers[claimant.number()];
     }
 
-    /** Whether it may hold no more offers. */
+    /** Returns whether the claimant has reached its limit of outstanding offers. */
     public boolean isFull(Claimant claimant) {
         return claimant.slice().isPresent()
                         && offers[claimant.number()] >= claimant.slice().get().count()
                 || offersOfFramework.getOrDefault(claimant.frameworkId(), 0) >= snapshot.frameworkOffersMax();
     }
 
-    /** All that the claimant may be offered now of the agent, in one offer; nothing if a rule is against it. */
+    /**
+     * Returns the largest offer that the claimant can now receive from the agent, or {@link Resources#NONE} if a rule
+     * prevents any offer.
+     */
     public Resources most(OfferableAgent agent, Claimant claimant) {
         if (askedInVain(agent, claimant).isPresent()) {
             return Resources.NONE;
@@ -119,7 +125,7 @@ public final class PlanDraft {
         return isFull(claimant) ? Optional.of(PlanFault.ENOUGH_OFFERS) : Optional.empty();
     }
 
-    /** Why the claimant cannot be offered that part; empty if it can. */
+    /** Returns the rule that granting the resources would violate, or empty if the grant is valid. */
     public Optional<PlanFault> fault(OfferableAgent agent, Claimant claimant, Resources part) {
         var vain = askedInVain(agent, claimant);
         if (vain.isPresent()) {
@@ -147,7 +153,7 @@ public final class PlanDraft {
         return claimant.minimum().reachedBy(part) ? Optional.empty() : Optional.of(PlanFault.BELOW_MINIMUM);
     }
 
-    /** Grants {@link #most}; false if that is nothing. */
+    /** Grants the result of {@link #most}. Returns false if there is nothing to grant. */
     public boolean grant(OfferableAgent agent, Claimant claimant) {
         var part = most(agent, claimant);
         if (part.isEmpty()) {
@@ -157,7 +163,7 @@ public final class PlanDraft {
         return true;
     }
 
-    /** Grants that part, unless a rule is against it: then it says which. */
+    /** Grants the resources and returns empty, or grants nothing and returns the violated rule. */
     public Optional<PlanFault> grant(OfferableAgent agent, Claimant claimant, Resources part) {
         var fault = fault(agent, claimant, part);
         if (fault.isEmpty()) {
@@ -173,7 +179,7 @@ public final class PlanDraft {
         plan.add(new Grant(agent.id(), claimant.frameworkId(), claimant.role(), part));
     }
 
-    /** What was granted until now. */
+    /** Returns the grants made so far. */
     public List<Grant> plan() {
         return List.copyOf(plan);
     }

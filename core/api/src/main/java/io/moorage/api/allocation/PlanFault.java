@@ -3,7 +3,7 @@ package io.moorage.api.allocation;
 import io.moorage.api.Experimental;
 
 /**
- * Why a row of a plan cannot become an offer.
+ * The reason a row of a plan cannot become an offer.
  *
  * @since 0.1
  */
@@ -17,7 +17,7 @@ public enum PlanFault {
     NOT_FREE("the resources are not free on the agent, or an earlier row granted them"),
     OTHERS_RESERVATION("some of the resources are reserved for another role"),
     UNKNOWN_KIND("some of the resources are revocable or shared, and the framework lacks the required capability"),
-    OVER_QUOTA("the grant would violate the role's quota limit or another role's guarantee"),
+    OVER_QUOTA("the grant would violate a quota limit or the guarantee of another role"),
     OTHER_SIZE("the framework requested offers of a different size"),
     BELOW_MINIMUM("the resources are below the minimum offer size"),
     REFUSED("the framework has declined these resources");
@@ -28,7 +28,7 @@ public enum PlanFault {
         this.sentence = sentence;
     }
 
-    /** What is wrong, without a full stop. */
+    /** Returns a description of the violation, without a final period. */
     public String sentence() {
         return sentence;
     }

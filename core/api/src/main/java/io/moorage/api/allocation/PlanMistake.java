@@ -3,14 +3,14 @@ package io.moorage.api.allocation;
 import io.moorage.api.Experimental;
 
 /**
- * A row that breaks a rule.
+ * A row of a plan that violates an allocation rule.
  *
- * @param row counted from 0
+ * @param row the zero-based row index
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public record PlanMistake(int row, Grant grant, PlanFault fault) {
-    /** As people read it. */
+    /** Returns a readable description of the grant and the violation. */
     @Override
     public String toString() {
         return "row %d grants %s of agent '%s' to framework '%s' in role '%s', but %s"

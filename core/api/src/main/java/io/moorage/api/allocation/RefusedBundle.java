@@ -4,7 +4,8 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 
 /**
- * What some claimants refused of an agent and will not be offered for now, nor any part of it.
+ * Resources that claimants have declined on an agent. While the filter lasts, those claimants are offered neither the
+ * bundle nor any subset of it.
  *
  * @since 0.1
  */

@@ -9,11 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A role of which operators decided something.
+ * The settings and quota consumption of a role that operators have configured.
  *
- * @param weight its part beside its siblings is this many times that of one with the weight 1
- * @param quota of the role and all roles below it
- * @param consumed what counts against the quota: what is held or reserved within the role, by name; empty without a quota
+ * @param weight the role's share relative to a sibling with weight 1
+ * @param quota the quota of the role and its descendants combined
+ * @param consumed the resources held or reserved within the role that count against the quota, by name; empty if there
+ *     is no quota
  * @since 0.1
  */
 @Experimental(since = "0.1")

@@ -6,36 +6,43 @@ import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
 /**
- * Decides who is offered what is free. The extension that an allocator's zip has; made once per load of the zip, with no arguments.
+ * The extension point of an allocator plugin, which decides which frameworks are offered the free resources. It is
+ * instantiated with its no-argument constructor each time the plugin zip is loaded.
  *
- * <p>Pure: equal snapshots give equal plans, whatever was planned before. It keeps no state, reads no clock and draws no lots; what it
- * needs to know of the past, such as how often somebody was offered something, stands in the snapshot.
+ * <p>Implementations must be pure: equal snapshots produce equal plans, regardless of earlier calls. They must not keep
+ * state, read a clock or use randomness. The snapshot contains the history they need, such as the number of offers made
+ * to each claimant.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public interface SnapshotAllocator extends ExtensionPoint {
     /**
-     * The offers to make now, in the order in which they are decided. {@link PlanDraft} makes plans that break no rule.
+     * Returns the offers to make, in decision order. Use {@link PlanDraft} to build a valid plan.
      *
-     * <p>Called on the allocator's own thread, one call at a time, whenever something became free or wanted. It may compute, and must
-     * not block: while it has not returned nothing is offered, and after a second the bundled allocator decides in its place. So it
-     * does if this throws, or if a row breaks a rule of the snapshot that it was made of; after such a failure the next snapshot comes
-     * later, each time twice as late, up to a minute. By the time a plan is back the cluster may have moved on: what is no longer true
-     * of it is cut or dropped, and a new snapshot follows.
+     * <p>The master calls this method on the allocator's own thread, one call at a time, whenever resources become free
+     * or are requested. It may compute but must not block, because no offers are made until it returns.
+     *
+     * <p>The bundled allocator decides instead if the call takes longer than one second, throws, or returns a row that
+     * is invalid for the snapshot. After such a failure the next snapshot is delayed, and the delay doubles each time
+     * up to one minute.
+     *
+     * <p>The cluster may change during the call. Grants that are no longer valid are reduced or dropped, and a new
+     * snapshot follows.
      */
     List<Grant> plan(AllocationSnapshot snapshot);
 
     /**
-     * Why {@link #plan} leaves something of the agent that no rule keeps from the claimant; empty, unless implemented, for one that says
-     * nothing. Readers of {@code moor explain} get it beside what the master knows.
+     * Explains why {@link #plan} does not offer the agent's resources to an eligible claimant. {@code moor explain}
+     * shows the result next to the master's own findings. The default implementation returns empty.
      *
-     * <p>Called on the allocator's own thread, only when somebody asks and for 30 pairs at a time at most, so it may plan again to
-     * find out. It must not block: the answer leaves without reasons after a second, or if this throws.
+     * <p>The master calls this method on the allocator's own thread, only on request and for at most 30 pairs at a
+     * time, so it may recompute the plan. It must not block. After one second, or if it throws, the master responds
+     * without the allocator's reasons.
      *
-     * @param snapshot of the moment of the question, after the plans made until then were carried out
-     * @param agent of the snapshot
-     * @param claimant of the snapshot
+     * @param snapshot the cluster at the time of the request, with all earlier plans applied
+     * @param agent an agent in the snapshot
+     * @param claimant a claimant in the snapshot
      */
     default Optional<LeftReason> whyLeft(AllocationSnapshot snapshot, OfferableAgent agent, Claimant claimant) {
         return Optional.empty();

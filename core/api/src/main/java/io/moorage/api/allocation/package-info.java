@@ -1,4 +1,4 @@
-/** The SPI of allocators: who is offered what, decided on a snapshot of the cluster. */
+/** The allocator SPI, for plugins that compute offers from a snapshot of the cluster. */
 @NullMarked
 package io.moorage.api.allocation;
 

@@ -10,12 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One run of one task.
+ * The configuration of one run of a task.
  *
- * @param sandbox absolute path of its only directory; stdout and stderr are files in it
- * @param volumes folders that outlive it; made before it starts
- * @param environment all of it; nothing else of the agent's own leaks in
- * @param token 128 random bits in hex, placed in the environment as {@code MOORAGE_TASK_TOKEN}: finds the process again
+ * @param sandbox the absolute path of the task's only directory, which contains the stdout and stderr files
+ * @param volumes the directories that outlive the container, created before it starts
+ * @param environment the complete environment; nothing is inherited from the agent
+ * @param token 128 random bits in hexadecimal, exported as {@code MOORAGE_TASK_TOKEN} so that the process can be found
+ *     again
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -28,14 +29,14 @@ public record ContainerConfig(
         SortedMap<String, String> environment,
         String token) {
     /**
-     * A persistent volume as a task sees it.
+     * A persistent volume mounted for a task.
      *
-     * @param hostPath absolute
-     * @param containerPath relative to the sandbox, or absolute in a container with an image
+     * @param hostPath the absolute path on the host
+     * @param containerPath a path relative to the sandbox, or an absolute path if the container has an image
      */
     public record MountedVolume(String hostPath, String containerPath) {}
 
-    /** One without volumes. */
+    /** Creates a configuration without volumes. */
     public ContainerConfig(
             ContainerId containerId,
             FrameworkId frameworkId,

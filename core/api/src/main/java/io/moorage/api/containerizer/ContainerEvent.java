@@ -5,7 +5,8 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
 
 /**
- * What became of a container. Per container: at most one Started, then exactly one Exited; or one Failed alone.
+ * A container lifecycle event. A container produces either at most one {@link Started} followed by exactly one
+ * {@link Exited}, or a single {@link Failed}.
  *
  * @since 0.1
  */
@@ -14,27 +15,27 @@ public sealed interface ContainerEvent {
     ContainerId containerId();
 
     /**
-     * It takes longer than usual, and this is what it does: pulling an image, waiting for a slot.
+     * The launch is taking longer than usual, for example to pull an image or wait for a slot.
      *
-     * @param message a sentence for people
+     * @param message a human-readable description of the current step
      */
     record Progress(ContainerId containerId, String message) implements ContainerEvent {}
 
     /**
-     * It runs.
+     * The container is running.
      *
-     * @param pid of its first process on the host; 0 if the runtime does not tell
-     * @param ip where its ports are reached; empty for the agent's own
+     * @param pid the host ID of the container's first process, or 0 if the runtime does not report it
+     * @param ip the address at which the container's ports are reachable, or empty for the agent's address
      */
     record Started(ContainerId containerId, long pid, String ip) implements ContainerEvent {}
 
     /**
-     * It ended.
+     * The container has terminated.
      *
-     * @param message a sentence for people, may be empty
+     * @param message a human-readable description; may be empty
      */
     record Exited(ContainerId containerId, ExitStatus exit, String message) implements ContainerEvent {}
 
-    /** It never ran; the sentence says why and what to do. */
+    /** The container never started. {@code sentence} gives the cause and the fix. */
     record Failed(ContainerId containerId, String sentence) implements ContainerEvent {}
 }

@@ -3,7 +3,7 @@ package io.moorage.api.containerizer;
 import io.moorage.api.Experimental;
 
 /**
- * Hears what became of containers. May be called from any thread; must not block.
+ * A receiver of container events. It may be called from any thread and must not block.
  *
  * @since 0.1
  */

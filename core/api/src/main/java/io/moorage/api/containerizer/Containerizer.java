@@ -6,40 +6,47 @@ import java.util.List;
 import org.pf4j.ExtensionPoint;
 
 /**
- * Starts, watches and ends containers: a plain process, a Docker container, or anything else that runs a task. Every order
- * may come twice for one id and must then do nothing new. No method blocks for long: work goes on behind it and its outcome
- * is an event. Methods are called one at a time; one that throws is an event {@link ContainerEvent.Failed} of its
- * container.
+ * A runtime that launches, monitors and kills containers. A container may be a plain process, a Docker container or
+ * anything else that runs a task.
+ *
+ * <p>Methods are called one at a time and must be idempotent for each container ID. They must return promptly, continue
+ * their work in the background and report the outcome as an event. An exception is treated as
+ * {@link ContainerEvent.Failed} for the container.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public interface Containerizer extends ExtensionPoint, AutoCloseable {
-    /** What operators see and configure: {@code process}, {@code docker}. */
+    /** Returns the name that operators see and configure, such as {@code process} or {@code docker}. */
     String name();
 
-    /** Whether this runtime takes the task; the first in the agent's order that does runs it. */
+    /** Returns whether this runtime can run the task. The agent uses the first of its runtimes that accepts. */
     boolean accepts(ContainerConfig config);
 
     /**
-     * Begins. Containers of the agent's earlier life are adopted: each known one leads to exactly one of {@link
-     * ContainerEvent.Started} (it runs, the same pid), {@link ContainerEvent.Exited} or {@link ContainerEvent.Failed} (it never ran);
-     * one that runs here but is not known is destroyed. Called once.
+     * Starts the runtime and adopts the containers from the agent's previous run. Called once.
      *
-     * @param known what the journal says was launched and has not ended
+     * <p>Each known container must produce exactly one of {@link ContainerEvent.Started} (still running, with the same
+     * pid), {@link ContainerEvent.Exited} or {@link ContainerEvent.Failed} (never started). Running containers that are
+     * not known must be destroyed.
+     *
+     * @param known the containers that the agent's journal records as launched and not terminated
      */
     void recover(List<ContainerConfig> known, ContainerListener listener);
 
-    /** Starts a container; ends in {@link ContainerEvent.Started} or {@link ContainerEvent.Failed}. */
+    /** Launches a container and reports {@link ContainerEvent.Started} or {@link ContainerEvent.Failed}. */
     void launch(ContainerConfig config);
 
-    /** Sends a signal to all processes of the container. One that has ended is no error. */
+    /** Sends a signal to all processes of the container. Signalling a terminated container is not an error. */
     void signal(ContainerId containerId, int signal);
 
-    /** Forgets a container whose end is in the agent's journal, and what it left behind except the sandbox. */
+    /**
+     * Removes a container and everything it left except the sandbox. Called after the agent has recorded the
+     * termination in its journal.
+     */
     void remove(ContainerId containerId);
 
-    /** Stops watching; containers live on. */
+    /** Stops monitoring. Containers keep running. */
     @Override
     void close();
 }

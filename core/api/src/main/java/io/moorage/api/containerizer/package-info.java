@@ -1,4 +1,4 @@
-/** The SPI of runtimes: what starts, watches and ends the containers of an agent. */
+/** The containerizer SPI, for runtimes that launch, monitor and kill an agent's containers. */
 @NullMarked
 package io.moorage.api.containerizer;
 

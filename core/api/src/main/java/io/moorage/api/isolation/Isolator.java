@@ -8,55 +8,63 @@ import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
 /**
- * Bounds the processes of containers in one respect: memory, ports, a user, a namespace. Per container the calls come in the
- * order prepare, isolate, destroy, limitation, cleanup, any of them possibly twice, and after a restart of the agent from
- * any point on; a call for a container that the isolator does not know does nothing. Calls for different containers come
- * from several threads at once.
+ * An extension that restricts one aspect of a container's processes, such as memory, ports, user or namespace.
  *
- * <p>Every method may block for up to a second: it runs on a thread for it, but holds up other starts and ends meanwhile. What it
- * throws is logged; from {@link #prepare} it also fails the container, elsewhere the container goes on as if the method had
- * done nothing.
+ * <p>For each container, the agent calls {@link #prepare}, {@link #isolate}, {@link #destroy}, {@link #limitation} and
+ * {@link #cleanup} in that order. Any call may be repeated, and after an agent restart the sequence may resume at any
+ * point. Calls for an unknown container must do nothing. Calls for different containers run concurrently.
+ *
+ * <p>Each method runs on a thread intended for blocking work and may block for up to one second, although this delays
+ * other launches and terminations. Exceptions are logged. An exception from {@link #prepare} also fails the container;
+ * after any other, the container continues as if the method had done nothing.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public interface Isolator extends ExtensionPoint {
-    /** What operators see and configure: {@code cgroup}, {@code ports}. */
+    /** Returns the name that operators see and configure, such as {@code cgroup} or {@code ports}. */
     String name();
 
     /**
-     * Called once, before any other method, when the agent starts: what an earlier life left for containers other than these is
-     * ended and cleaned up.
+     * Kills and cleans up anything that the agent's previous run left for containers not in {@code known}. Called once
+     * at agent startup, before any other method.
      */
     default void recover(List<ContainerConfig> known) {}
 
     /**
-     * What has to be so when the container's first process starts; once per launch, before it.
+     * Returns the settings required to start the container. Called once per launch, before the first process starts.
      *
-     * @param limits what holds for the container so far: what its resources say, tightened by the isolators asked earlier
+     * @param limits the limits derived from the container's resources and tightened by earlier isolators
      */
     Preparation prepare(ContainerConfig config, Limits limits);
 
-    /** The container's first process runs; once per launch, shortly after. It may have ended and have children by now. */
+    /**
+     * Isolates the container's first process. Called once per launch, shortly after the process starts; it may already
+     * have forked or exited.
+     */
     default void isolate(ContainerId containerId, long pid) {}
 
     /**
-     * The container's first process has ended, or the container is to end now: ends every other process of it.
+     * Kills the container's remaining processes. Called when the first process has exited or the container must
+     * terminate immediately.
      *
-     * @return whether it is certain that none is left; then the agent does not search for any
+     * @return true if it is certain that no process remains, in which case the agent skips its own search
      */
     default boolean destroy(ContainerId containerId) {
         return false;
     }
 
-    /** Whether the container ended because it reached its bound; asked once or twice, after its end and before {@link #cleanup}. */
+    /**
+     * Returns the limit violation that terminated the container, if any. Called once or twice, after termination and
+     * before {@link #cleanup}.
+     */
     default Optional<Limitation> limitation(ContainerId containerId) {
         return Optional.empty();
     }
 
-    /** The container has ended and its end is recorded: takes back everything that was made for it. */
+    /** Releases everything created for the container. Called after its termination has been recorded. */
     default void cleanup(ContainerId containerId) {}
 
-    /** The agent stops; containers live on and are met again by {@link #recover}. */
+    /** Closes the isolator when the agent stops. Containers keep running and are later passed to {@link #recover}. */
     default void close() {}
 }

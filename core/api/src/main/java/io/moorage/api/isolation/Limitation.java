@@ -4,10 +4,10 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
 
 /**
- * A container ended because it reached a bound.
+ * A report that a container terminated because it reached a limit.
  *
- * @param exit takes the place of what the kernel said about the first process
- * @param sentence which bound, with its number, and what to do
+ * @param exit the exit status that replaces the one the kernel reported for the first process
+ * @param sentence a message that gives the limit, its value and the fix
  * @since 0.1
  */
 @Experimental(since = "0.1")

@@ -7,19 +7,19 @@ import io.moorage.api.TaskLimits;
 import java.util.OptionalLong;
 
 /**
- * What the kernel is to hold a container to, whatever it has for that. Absent means unbounded.
+ * The limits for the kernel to enforce on a container, independent of the mechanism. An empty value means unlimited.
  *
- * @param cpuShares weight under contention, 1024 for a whole core, at least 2
- * @param memBytes beyond which the container is out of memory
- * @param pidsMax processes and threads at once
- * @param cpuThousandths of processors, also while nobody else wants them
+ * @param cpuShares the CPU weight under contention: 1024 per core, and at least 2
+ * @param memBytes the usage in bytes above which the container is out of memory
+ * @param pidsMax the maximum number of concurrent processes and threads
+ * @param cpuThousandths the hard CPU limit in thousandths of a core, enforced even when CPUs are idle
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong pidsMax, OptionalLong cpuThousandths) {
     public static final Limits NONE = new Limits(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 
-    /** As Mesos and Docker have it: less memory than this starts no process. */
+    /** The minimum memory limit. As in Mesos and Docker, a floor is needed for a process to start at all. */
     public static final long MEM_BYTES_MIN = 4L << 20;
 
     /** More than any host has; a kernel refuses such a quota, which does not bound anything. */
@@ -28,12 +28,12 @@ public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong
     private static final long CPU_SHARES_PER_CORE = 1024;
     private static final long CPU_SHARES_MIN = 2;
 
-    /** Processors that nobody else wants may be taken. */
+    /** Creates limits that allow the use of idle CPU. */
     public Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong pidsMax) {
         this(cpuShares, memBytes, pidsMax, OptionalLong.empty());
     }
 
-    /** What a task's resources say, and how far it may go beyond them; what neither names is unbounded. */
+    /** Derives limits from a task's resources and {@link TaskLimits}. Anything that neither specifies is unlimited. */
     public static Limits of(TaskInfo task) {
         var own = of(task.resources());
         return new Limits(
@@ -49,7 +49,7 @@ public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong
                         .orElse(own.cpuThousandths));
     }
 
-    /** What a task's resources say; those it does not name are unbounded. */
+    /** Derives limits from a task's resources. Omitted resources are unlimited. */
     public static Limits of(Resources resources) {
         var all = resources.flattened();
         long cpuShares = all.thousandths(Resources.CPUS) * CPU_SHARES_PER_CORE / 1000;
@@ -60,7 +60,7 @@ public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong
                 OptionalLong.empty());
     }
 
-    /** The smaller of each. */
+    /** Returns the stricter of the two values for each limit. */
     public Limits tightened(Limits other) {
         return new Limits(
                 smaller(cpuShares, other.cpuShares),

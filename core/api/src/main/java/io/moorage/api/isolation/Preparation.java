@@ -8,19 +8,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an isolator answers when a container is about to start.
+ * The result of {@link Isolator#prepare} for a container that is about to start.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public sealed interface Preparation {
     /**
-     * The isolator's part of how the container starts.
+     * An isolator's contribution to the launch of a container.
      *
-     * @param environment added to the container's own; a name that the task sets itself keeps the task's value
-     * @param execPrefix a program and its arguments that end by executing the arguments after them, as {@code prlimit}, {@code
-     *     setpriv} and {@code unshare} do; empty for none. The prefix of an isolator asked later stands, and runs, before that of an earlier one
-     * @param limits what holds for the container from here on: the given limits, or tighter ones
+     * @param environment variables to add; those set by the task take precedence
+     * @param execPrefix a wrapper command that executes the arguments following it, like {@code prlimit},
+     *     {@code setpriv} or {@code unshare}; empty for none. A later isolator's prefix is placed, and runs, before an
+     *     earlier one's
+     * @param limits the limits to apply from now on, equal to or stricter than those passed in
      */
     record Isolation(SortedMap<String, String> environment, List<String> execPrefix, Limits limits)
             implements Preparation {
@@ -29,7 +30,7 @@ public sealed interface Preparation {
             execPrefix = List.copyOf(execPrefix);
         }
 
-        /** Nothing to add. */
+        /** Returns a result that adds no variables and no wrapper command. */
         public static Isolation none(Limits limits) {
             return new Isolation(new TreeMap<>(), List.of(), limits);
         }
@@ -43,6 +44,6 @@ public sealed interface Preparation {
         }
     }
 
-    /** The container must not start; the sentence says why and what to do. */
+    /** A rejection of the launch. {@code sentence} gives the cause and the fix. */
     record Refused(String sentence) implements Preparation {}
 }

@@ -1,4 +1,4 @@
-/** The SPI of isolators: what bounds a container and tells when a bound was reached. */
+/** The isolator SPI, for plugins that restrict containers and report limit violations. */
 @NullMarked
 package io.moorage.api.isolation;
 

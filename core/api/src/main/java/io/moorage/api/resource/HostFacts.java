@@ -3,12 +3,13 @@ package io.moorage.api.resource;
 import io.moorage.api.Experimental;
 
 /**
- * What an agent knows about the machine it runs on, read once at its start.
+ * The properties of an agent's host, read once at agent startup.
  *
- * @param cores processors that the agent may use
- * @param memBytes memory that the agent's processes may use together, the smaller of the machine's and a limit on the agent
- * @param diskBytes size of the file system of the data directory
- * @param dataDirectory absolute path
+ * @param cores the number of processors available to the agent
+ * @param memBytes the memory available to the agent's processes: the smaller of the machine's memory and any limit on
+ *     the agent
+ * @param diskBytes the size of the file system that contains the data directory
+ * @param dataDirectory the absolute path of the data directory
  * @since 0.1
  */
 @Experimental(since = "0.1")

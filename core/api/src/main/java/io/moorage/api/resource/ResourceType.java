@@ -7,31 +7,32 @@ import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
 /**
- * A kind of resource: how much of it a host has, which requests make sense, and what a task that got some is told. No method
- * keeps state, so it may be called from any thread.
+ * An extension that defines a resource. It detects the amount on a host, validates requests and supplies environment
+ * variables to tasks. Implementations must be stateless and may be called from any thread.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public interface ResourceType extends ExtensionPoint {
-    /** As in offers and task resources: {@code cpus}, {@code fpgas}. Never changes. */
+    /** Returns the constant name used in offers and tasks, such as {@code cpus} or {@code fpgas}. */
     String name();
 
     /**
-     * How much the host has to offer; empty if it has none. Called once at the agent's start, unless the operator states the amount; may block
-     * for seconds, for instance to ask a driver. What it throws is logged and means none.
+     * Returns the amount available on the host, or empty if there is none. Called once at agent startup, unless the
+     * operator has configured the amount. May block for several seconds, for example to query a driver. An exception is
+     * logged and treated as an empty result.
      */
     Optional<Value> detect(HostFacts host);
 
     /**
-     * Why a task may not ask for this; empty if it may. Called for every launch; must not block. What it throws refuses the
-     * launch.
+     * Returns the reason the request is invalid, or empty if it is valid. Called for every launch and must not block.
+     * An exception rejects the launch.
      */
     Optional<String> validate(Value requested);
 
     /**
-     * What a task that was given this finds in its environment. Called for every launch; must not block. What it throws
-     * fails the launch.
+     * Returns the environment variables for a task with the given allocation. Called for every launch and must not
+     * block. An exception fails the launch.
      */
     default Map<String, String> environment(Value allocated) {
         return Map.of();

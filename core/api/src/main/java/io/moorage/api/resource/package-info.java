@@ -1,4 +1,4 @@
-/** The SPI of resource types: what an agent offers besides what is built in. */
+/** The resource type SPI, for plugins that let an agent offer custom resources. */
 @NullMarked
 package io.moorage.api.resource;
 

@@ -3,7 +3,7 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Experimental;
 
 /**
- * What became of an agent that an earlier master had admitted.
+ * The recovery outcome of an agent that a previous master admitted.
  *
  * @since 0.1
  */

@@ -4,7 +4,7 @@ import io.moorage.api.Experimental;
 import java.util.List;
 
 /**
- * What a scheduler answers to one event: one turn of the master.
+ * The calls that a scheduler returns for one event. The master applies them together in one turn.
  *
  * @since 0.1
  */

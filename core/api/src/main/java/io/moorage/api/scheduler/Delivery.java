@@ -4,10 +4,10 @@ import io.moorage.api.Experimental;
 import java.time.Instant;
 
 /**
- * One event with all that a scheduler may know of the world when it arrives.
+ * An event together with the time and randomness that a scheduler may use to handle it.
  *
- * @param now the master's time
- * @param entropy 64 random bits, fresh with each event
+ * @param now the master's current time
+ * @param entropy 64 random bits, new for each event
  * @since 0.1
  */
 @Experimental(since = "0.1")

@@ -4,9 +4,9 @@ import io.moorage.api.Epoch;
 import io.moorage.api.Experimental;
 
 /**
- * One life of a scheduler: batches of an earlier one are dropped.
+ * The identity of one run of a scheduler. Batches from an earlier incarnation are dropped.
  *
- * @param startNumber counts the starts within the epoch, from 1
+ * @param startNumber the number of this start within the epoch, beginning at 1
  * @since 0.1
  */
 @Experimental(since = "0.1")

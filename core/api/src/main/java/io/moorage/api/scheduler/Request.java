@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One HTTP request, whole.
+ * A fully buffered HTTP request.
  *
- * @param method in capitals
- * @param path decoded, without the query
- * @param query decoded, each name with all its values in order
- * @param headers names in lower case, the last value of each
- * @param body at most {@link #BODY_BYTES_MAX}; a larger one never arrives
+ * @param method the method in upper case
+ * @param path the decoded path, without the query
+ * @param query the decoded parameters, each with all its values in order
+ * @param headers the last value of each header, by lower-case name
+ * @param body the body; requests with more than {@link #BODY_BYTES_MAX} bytes never reach the scheduler
  * @since 0.1
  */
 @Experimental(since = "0.1")

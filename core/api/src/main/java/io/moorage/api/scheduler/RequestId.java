@@ -3,7 +3,7 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Experimental;
 
 /**
- * Names one HTTP request within a master's life.
+ * The ID of an HTTP request, unique within one run of a master.
  *
  * @since 0.1
  */

@@ -5,7 +5,7 @@ import io.moorage.api.Experimental;
 import java.util.Map;
 
 /**
- * The answer to a request. A response in a batch that also puts state leaves after the commit.
+ * An HTTP response. If its batch also stores state, the response is sent after the commit.
  *
  * @since 0.1
  */

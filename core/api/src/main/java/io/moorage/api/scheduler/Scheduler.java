@@ -3,17 +3,23 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Experimental;
 
 /**
- * The deciding half of a framework. The host calls it from one thread at a time, one event after the other.
+ * The part of a framework that makes scheduling decisions. The host delivers events sequentially, from one thread at a
+ * time.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public interface Scheduler {
     /**
-     * Takes one event and says what to do. All calls of one batch are applied together, committed together, and their
-     * effects leave together. May take up to five seconds; must not start threads that outlive it. The offers of a call that lasts
-     * more than a second, and those that wait behind it, are declined on its behalf, so that others get them. If it throws, the event is
-     * lost to it, the operator sees why, and it is called again with the next event.
+     * Handles one event and returns the resulting calls. The calls of a batch are applied and committed together, and
+     * their effects are released together.
+     *
+     * <p>This method may take up to five seconds and must not start threads that outlive the call. If it takes more
+     * than one second, the host declines the offers in this event and in queued events so that other frameworks can use
+     * them.
+     *
+     * <p>If this method throws, the event is not redelivered, the error is shown to the operator, and delivery
+     * continues with the next event.
      */
     Batch on(Delivery delivery);
 }

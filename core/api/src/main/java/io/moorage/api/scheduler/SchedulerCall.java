@@ -19,15 +19,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a scheduler asks of the master. Mesos' v1 calls keep their names; the others are ours.
+ * A call from a scheduler to the master. Calls from the Mesos v1 API keep their names; the rest are specific to
+ * Moorage.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public sealed interface SchedulerCall {
     /**
-     * Uses offers of one agent and one role. What the operations leave is declined with the filters. A refused launch comes
-     * back as TASK_DROPPED, TASK_LOST or TASK_ERROR; it never refuses the rest of the batch.
+     * Accepts offers for a single agent and role. Resources that the operations leave unused are declined with the
+     * given filters. A rejected launch is reported as TASK_DROPPED, TASK_LOST or TASK_ERROR and does not reject the
+     * rest of the batch.
      */
     record Accept(List<OfferId> offerIds, List<Operation> operations, Filters filters) implements SchedulerCall {
         public Accept {
@@ -36,7 +38,7 @@ public sealed interface SchedulerCall {
         }
     }
 
-    /** Gives offers back. */
+    /** Declines offers, releasing their resources. */
     record Decline(List<OfferId> offerIds, Filters filters) implements SchedulerCall {
         public Decline {
             offerIds = List.copyOf(offerIds);
@@ -44,8 +46,9 @@ public sealed interface SchedulerCall {
     }
 
     /**
-     * Says that the framework means to have left these agents in time. Operators see it; nothing else follows. One that is over
-     * already is passed over. The filters say after how long it is asked again if it is still there.
+     * Declares that the framework intends to vacate the agents in time. The response is shown to operators and has no
+     * other effect. Inverse offers that are no longer outstanding are ignored. The filters set the delay before the
+     * next inverse offer if the framework is still on the agent.
      */
     record AcceptInverseOffers(List<OfferId> inverseOfferIds, Filters filters) implements SchedulerCall {
         public AcceptInverseOffers {
@@ -53,21 +56,24 @@ public sealed interface SchedulerCall {
         }
     }
 
-    /** Says that the framework means to stay; otherwise as {@link AcceptInverseOffers}. */
+    /** Declares that the framework intends to stay. Otherwise behaves like {@link AcceptInverseOffers}. */
     record DeclineInverseOffers(List<OfferId> inverseOfferIds, Filters filters) implements SchedulerCall {
         public DeclineInverseOffers {
             inverseOfferIds = List.copyOf(inverseOfferIds);
         }
     }
 
-    /** No more offers for these roles until revived; empty means all roles. */
+    /** Stops offers for the given roles until they are revived. An empty set means all roles. */
     record Suppress(Set<Role> roles) implements SchedulerCall {
         public Suppress {
             roles = Set.copyOf(roles);
         }
     }
 
-    /** Offers again, and every filter forgotten, those of inverse offers too; empty means all roles. */
+    /**
+     * Resumes offers for the given roles and clears their filters, including inverse offer filters. An empty set means
+     * all roles.
+     */
     record Revive(Set<Role> roles) implements SchedulerCall {
         public Revive {
             roles = Set.copyOf(roles);
@@ -75,41 +81,50 @@ public sealed interface SchedulerCall {
     }
 
     /**
-     * Says anew who the framework is: its roles, its capabilities, what it asks of offers. Offers that it would not be made any
-     * more are rescinded. What is not legal changes nothing: {@link SchedulerEvent.UpdateRefused} says why.
+     * Replaces the framework's description, including its roles, capabilities and offer terms. Offers that no longer
+     * qualify are rescinded. An invalid update has no effect and produces {@link SchedulerEvent.UpdateRefused}.
      */
     record UpdateFramework(FrameworkInfo info) implements SchedulerCall {}
 
-    /** Ends a task. The intent is durable and is repeated until the task is terminal. */
+    /** Kills a task. The request is durable and is retried until the task is terminal. */
     record Kill(TaskId taskId, Optional<AgentId> agentId, Optional<Duration> gracePeriod) implements SchedulerCall {}
 
-    /** The scheduler has dealt with an update. */
+    /** Acknowledges that the scheduler has processed a task status update. */
     record Acknowledge(TaskId taskId, AgentId agentId, StatusUuid uuid) implements SchedulerCall {}
 
-    /** Asks for the state of these tasks, or of all if empty. Silence means: not known yet. */
+    /**
+     * Requests the state of the given tasks, or of all tasks if the list is empty. No update is sent for a task whose
+     * state is not yet known.
+     */
     record Reconcile(List<TaskReference> tasks) implements SchedulerCall {
         public Reconcile {
             tasks = List.copyOf(tasks);
         }
     }
 
-    /** A task, and where it was last known to be. */
+    /** A task and its last known agent. */
     record TaskReference(TaskId taskId, Optional<AgentId> agentId) {}
 
-    /** The scheduler has dealt with the status of an operation. */
+    /** Acknowledges that the scheduler has processed an operation status. */
     record AcknowledgeOperationStatus(OperationId operationId, StatusUuid uuid) implements SchedulerCall {}
 
-    /** Asks what became of these operations, or of all whose status is not acknowledged if empty. Each gets an answer. */
+    /**
+     * Requests the status of the given operations, or of all unacknowledged operations if the list is empty. The master
+     * responds for every operation.
+     */
     record ReconcileOperations(List<OperationReference> operations) implements SchedulerCall {
         public ReconcileOperations {
             operations = List.copyOf(operations);
         }
     }
 
-    /** An operation, and of which agent it was. */
+    /** An operation and the agent that it targeted. */
     record OperationReference(OperationId operationId, Optional<AgentId> agentId) {}
 
-    /** Keeps a value; durable when anything of this batch is seen outside. Keys have at most 512 characters, values 1 MiB. */
+    /**
+     * Stores a value, which is durable before any effect of the batch becomes visible. Keys are limited to 512
+     * characters and values to 1 MiB.
+     */
     record Put(String key, Blob value) implements SchedulerCall {
         public static final int KEY_LENGTH_MAX = 512;
         public static final int VALUE_BYTES_MAX = 1024 * 1024;
@@ -123,32 +138,35 @@ public sealed interface SchedulerCall {
         }
     }
 
-    /** Forgets a value. */
+    /** Deletes a stored value. */
     record Delete(String key) implements SchedulerCall {}
 
-    /** One {@link SchedulerEvent.TimerFired} at that time or soon after; replaces a timer of the same name. Dies with the incarnation. */
+    /**
+     * Schedules one {@link SchedulerEvent.TimerFired} at or shortly after the given time, replacing any timer with the
+     * same name. Timers do not survive the incarnation.
+     */
     record SetTimer(String name, Instant at) implements SchedulerCall {}
 
-    /** Forgets a timer; none of that name is no error. */
+    /** Cancels the named timer, if it exists. */
     record CancelTimer(String name) implements SchedulerCall {}
 
-    /** Answers a request. */
+    /** Responds to an HTTP request. */
     record Respond(RequestId requestId, Response response) implements SchedulerCall {}
 
-    /** What an accept does with the resources. */
+    /** An action that an {@link Accept} performs on the offered resources. */
     sealed interface Operation {}
 
     /**
-     * Reserves, unreserves, or makes, wipes, grows and shrinks volumes. Operations are tried in order, each against what those
-     * before it left; one that is wrong is skipped. What it makes is durable before anything of it is seen, and what no later
-     * operation uses is offered anew at once.
+     * Reserves or unreserves resources, or creates, destroys, grows or shrinks volumes. Operations run in order, each
+     * on the result of the previous ones, and invalid operations are skipped. The result is durable before it becomes
+     * visible. Converted resources that no later operation uses are offered again immediately.
      *
-     * @param operationId if present, {@link SchedulerEvent.UpdateOperationStatus} tells what became of it; to be used again only after
-     *     that was acknowledged
+     * @param operationId if present, the outcome is reported by {@link SchedulerEvent.UpdateOperationStatus}; the ID
+     *     may be reused only after that status is acknowledged
      */
     record Convert(Optional<OperationId> operationId, ResourceOperation change) implements Operation {}
 
-    /** Starts tasks. */
+    /** Launches tasks. */
     record Launch(List<TaskInfo> tasks) implements Operation {
         public Launch {
             tasks = List.copyOf(tasks);

@@ -5,11 +5,12 @@ import io.moorage.api.FrameworkInfo;
 import java.util.List;
 
 /**
- * Who a scheduler is.
+ * The framework description and HTTP routes of a scheduler.
  *
- * @param pathPrefixes of the HTTP paths that it answers, such as {@code /v2}: each begins with a slash and ends without one;
- *     the request's path equals it or goes on with a slash. Two plugins must not claim the same prefix. Of what is below
- *     {@code /moorage} a plugin may have {@code /moorage/v1/ID} with its own id, unless the master has that path itself.
+ * @param pathPrefixes the path prefixes that the scheduler serves, such as {@code /v2}, each with a leading slash and
+ *     no trailing slash. A path matches if it equals the prefix or continues it with a slash. Two plugins must not
+ *     claim the same prefix. Under {@code /moorage}, a plugin may claim only {@code /moorage/v1/ID} with its own ID,
+ *     provided that the master does not use that path.
  * @since 0.1
  */
 @Experimental(since = "0.1")

@@ -11,18 +11,19 @@ import io.moorage.api.TaskStatus;
 import java.util.List;
 
 /**
- * What the master tells a scheduler. Mesos' v1 events keep their names; the others are ours.
+ * An event from the master to a scheduler. Events from the Mesos v1 API keep their names; the rest are specific to
+ * Moorage.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public sealed interface SchedulerEvent {
-    /** The subscription is committed; offers follow. */
+    /** The subscription has been committed. Offers follow. */
     record Subscribed(FrameworkId frameworkId) implements SchedulerEvent {}
 
     /**
-     * Resources to use or to decline. They may come before status updates that are older: of a task whose resources are in them it may not have
-     * been said yet that it is over.
+     * Resource offers to accept or decline. Offers can overtake status updates, so they may contain the resources of a
+     * task whose terminal update has not arrived yet.
      */
     record Offers(List<Offer> offers) implements SchedulerEvent {
         public Offers {
@@ -30,12 +31,13 @@ public sealed interface SchedulerEvent {
         }
     }
 
-    /** The offer is void; a call that uses it is refused. */
+    /** An offer is no longer valid. Calls that use it are rejected. */
     record Rescind(OfferId offerId) implements SchedulerEvent {}
 
     /**
-     * Agents on which the framework has tasks are to be maintained: it is asked to have left before. Whatever it answers, it is asked
-     * again while it stays, after the filters of its answer.
+     * Requests to vacate agents that run the framework's tasks and are scheduled for maintenance. While the framework
+     * remains on an agent, the request is repeated whenever the filter of its last response expires, whether it
+     * accepted or declined.
      */
     record InverseOffers(List<InverseOffer> inverseOffers) implements SchedulerEvent {
         public InverseOffers {
@@ -43,40 +45,46 @@ public sealed interface SchedulerEvent {
         }
     }
 
-    /** The inverse offer is void: what is planned has changed, the agent is away, or the framework has nothing there any more. */
+    /**
+     * An inverse offer is no longer valid, because the schedule changed, the agent is unavailable or the framework no
+     * longer uses the agent.
+     */
     record RescindInverseOffer(OfferId inverseOfferId) implements SchedulerEvent {}
 
-    /** A fact about a task. With a uuid it comes again until it is acknowledged. */
+    /** A task status update. An update with a UUID is resent until acknowledged. */
     record Update(TaskStatus status) implements SchedulerEvent {}
 
     /**
-     * What became of an operation with an id, after it is durable. With a uuid it comes again until it is acknowledged, also from the next
-     * master; one that is an error, or an answer, comes once.
+     * The outcome of an operation that has an ID, sent once it is durable. A status with a UUID is resent until
+     * acknowledged, even after a master failover. Errors and reconciliation responses are sent once.
      */
     record UpdateOperationStatus(OperationStatus status) implements SchedulerEvent {}
 
-    /** An {@link SchedulerCall.UpdateFramework} changed nothing, and why; all that was said before holds on. */
+    /**
+     * The master rejected an {@link SchedulerCall.UpdateFramework} for the given reason. The previous description
+     * remains in effect.
+     */
     record UpdateRefused(String message) implements SchedulerEvent {}
 
-    /** The agent is lost to the master; updates about its tasks come beside this. */
+    /** The master has lost an agent. Status updates for the agent's tasks are sent separately. */
     record Failure(AgentId agentId) implements SchedulerEvent {}
 
     /**
-     * What became of an agent that was admitted before, when a master begins to lead and whenever that changes. A reconcile of its tasks now gets
-     * an answer; one that is back need not have all that it had.
+     * The recovery outcome of a previously admitted agent, sent when a master becomes leader and whenever the outcome
+     * changes. The agent's tasks can now be reconciled. An agent that returned may have lost some of its tasks.
      */
     record AgentRecovered(AgentId agentId, AgentFate fate) implements SchedulerEvent {}
 
-    /** The fate of every agent that was admitted before is known. */
+    /** Recovery is complete: the outcome of every previously admitted agent is known. */
     record Recovered() implements SchedulerEvent {}
 
-    /** A timer that this incarnation set is due. */
+    /** A timer set by this incarnation has expired. */
     record TimerFired(String name) implements SchedulerEvent {}
 
-    /** Somebody asks over HTTP; answer with {@link SchedulerCall.Respond}, in this batch or a later one within 30 s. */
+    /** An HTTP request has arrived. Send {@link SchedulerCall.Respond} within 30 s, in this batch or a later one. */
     record Requested(RequestId requestId, Request request) implements SchedulerEvent {}
 
-    /** The subscription was refused or taken over; nothing follows. */
+    /** The subscription was rejected or taken over by another scheduler. No further events follow. */
     @SuppressWarnings("AvoidCommonTypeNames") // Mesos' own name for this event
     record Error(String message) implements SchedulerEvent {}
 }

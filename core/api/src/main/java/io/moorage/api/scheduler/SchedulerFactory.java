@@ -4,18 +4,22 @@ import io.moorage.api.Experimental;
 import org.pf4j.ExtensionPoint;
 
 /**
- * The extension that a scheduler zip has. Made once per load of the zip, with no arguments; must be cheap and do nothing.
+ * The extension point of a scheduler plugin. It is instantiated each time the plugin zip is loaded, using a no-argument
+ * constructor that must be cheap and free of side effects.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public interface SchedulerFactory extends ExtensionPoint {
-    /** Who this is and which paths it answers. Called once per load, before {@link #create}; must not block. */
+    /**
+     * Returns the framework description and HTTP routes. Called once per load, before {@link #create}, and must not
+     * block.
+     */
     SchedulerDescription describe();
 
     /**
-     * A new scheduler from committed state. Called once per incarnation: at installation, and whenever this master begins to
-     * lead. What it throws is shown to the operator and the plugin does not run.
+     * Creates a scheduler from committed state. Called once per incarnation: at installation and whenever this master
+     * becomes leader. If this method throws, the error is shown to the operator and the plugin does not run.
      */
     Scheduler create(Start start);
 }

@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a scheduler is made from.
+ * The input from which a scheduler is created.
  *
- * @param state all that it has put and not deleted, as committed; sorted by key
- * @param entropy 64 random bits; schedulers make their ids from these and not from a source of their own
- * @param config the plugin's own settings
+ * @param state the scheduler's committed key-value state, sorted by key
+ * @param entropy 64 random bits; schedulers must derive IDs from these instead of their own random source
+ * @param config the plugin's settings
  * @since 0.1
  */
 @Experimental(since = "0.1")
