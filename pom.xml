@@ -77,8 +77,11 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- Tests of ours that need root carry the tag "root"; those that need an engine carry "docker", a browser "browser". -->
-    <moorage.test.excludedGroups/>
+    <!-- JUnit tags and test tiers: docs/development.md. -->
+    <moorage.test.excludedGroups>full</moorage.test.excludedGroups>
+    <moorage.test.skipCompile>false</moorage.test.skipCompile>
+    <!-- Most test JVMs exit before the optimizing compiler pays off. Long suites clear this property. -->
+    <moorage.test.jit>-XX:TieredStopAtLevel=1</moorage.test.jit>
   </properties>
 
   <dependencyManagement>
@@ -322,87 +325,28 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <id>enforce-house-rules</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireJavaVersion>
-                  <version>[21,)</version>
-                  <message>Moorage is built by a JDK of 21 or newer. Run ./moor, which finds one, or set JAVA_HOME to one.</message>
-                </requireJavaVersion>
-                <requireMavenVersion>
-                  <version>[3.8,)</version>
-                </requireMavenVersion>
-                <bannedDependencies>
-                  <excludes>
-                    <!-- Two logging systems in one process lose lines: everything goes through slf4j to logback. -->
-                    <exclude>commons-logging:commons-logging</exclude>
-                    <exclude>log4j:log4j</exclude>
-                    <exclude>org.apache.logging.log4j:log4j-core</exclude>
-                    <!-- Fakes over mocks (CONVENTIONS): a mock passes where the real thing would not. -->
-                    <exclude>org.mockito:*</exclude>
-                    <!-- Its licence terms changed; property tests are seeded parameterized tests. -->
-                    <exclude>net.jqwik:*</exclude>
-                    <!-- Unsafe transport: matchIndex may advance from a heartbeat reply (RATIS-2605). gRPC only. -->
-                    <exclude>org.apache.ratis:ratis-netty</exclude>
-                    <!-- Its newest release wants an older Hazelcast; nothing of ours needs a clustered event bus. -->
-                    <exclude>io.vertx:vertx-hazelcast</exclude>
-                    <!-- JUnit 4 beside JUnit 5 is a test that silently does not run. -->
-                    <exclude>junit:junit</exclude>
-                  </excludes>
-                  <message>A banned dependency came in; the reason stands beside its ban in the parent POM.</message>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
           <release>${maven.compiler.release}</release>
           <!-- JDK 23 and newer run no annotation processor unless told: PF4J's extension index would silently be absent. -->
           <proc>full</proc>
-          <parameters>true</parameters>
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xlint:all,-processing,-serial,-options,-classfile,-exports</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.moorage -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/target/generated.*</arg>
-          </compilerArgs>
+          <!-- Without a path, javac would run every processor on the class path. Plugin modules append PF4J's. -->
           <annotationProcessorPaths>
             <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
+              <groupId>org.jspecify</groupId>
+              <artifactId>jspecify</artifactId>
+              <version>${jspecify.version}</version>
             </path>
           </annotationProcessorPaths>
+          <parameters>true</parameters>
         </configuration>
         <executions>
           <execution>
-            <!-- Tests are checked by Error Prone too, but a null there fails the test by itself. -->
             <id>default-testCompile</id>
             <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
-              </compilerArgs>
+              <!-- Not maven.test.skip: that also skips the test jars, which Maven then fails to resolve. -->
+              <skip>${moorage.test.skipCompile}</skip>
             </configuration>
           </execution>
         </executions>
@@ -413,35 +357,153 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Two cores give the common pool one thread, and then some libraries start a thread per callback. -->
-          <argLine>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${moorage.test.jit} -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <excludedGroups>${moorage.test.excludedGroups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java>
-            <palantirJavaFormat>
-              <version>${palantir-java-format.version}</version>
-              <formatJavadoc>false</formatJavadoc>
-            </palantirJavaFormat>
-            <removeUnusedImports/>
-            <importOrder/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <id>check-format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Dependency rules, Error Prone, NullAway and the format check. They cost several times the compilation itself. -->
+      <id>analysis</id>
+      <activation>
+        <property>
+          <name>!moorage.skipAnalysis</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>enforce-house-rules</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[21,)</version>
+                      <message>Moorage is built by a JDK of 21 or newer. Run ./moor, which finds one, or set JAVA_HOME to one.</message>
+                    </requireJavaVersion>
+                    <requireMavenVersion>
+                      <version>[3.8,)</version>
+                    </requireMavenVersion>
+                    <bannedDependencies>
+                      <excludes>
+                        <!-- Two logging systems in one process lose lines: everything goes through slf4j to logback. -->
+                        <exclude>commons-logging:commons-logging</exclude>
+                        <exclude>log4j:log4j</exclude>
+                        <exclude>org.apache.logging.log4j:log4j-core</exclude>
+                        <!-- Fakes over mocks (CONVENTIONS): a mock passes where the real thing would not. -->
+                        <exclude>org.mockito:*</exclude>
+                        <!-- Its licence terms changed; property tests are seeded parameterized tests. -->
+                        <exclude>net.jqwik:*</exclude>
+                        <!-- Unsafe transport: matchIndex may advance from a heartbeat reply (RATIS-2605). gRPC only. -->
+                        <exclude>org.apache.ratis:ratis-netty</exclude>
+                        <!-- Its newest release wants an older Hazelcast; nothing of ours needs a clustered event bus. -->
+                        <exclude>io.vertx:vertx-hazelcast</exclude>
+                        <!-- JUnit 4 beside JUnit 5 is a test that silently does not run. -->
+                        <exclude>junit:junit</exclude>
+                      </excludes>
+                      <message>A dependency is banned. The parent POM gives the reason.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-Xmaxwarns</arg>
+                <arg>10000</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xlint:all,-processing,-serial,-options,-classfile,-exports</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.moorage -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/target/generated.*</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <!-- Tests are checked by Error Prone too, but a null there fails the test by itself. -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>-Xmaxwarns</arg>
+                    <arg>10000</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <configuration>
+              <java>
+                <palantirJavaFormat>
+                  <version>${palantir-java-format.version}</version>
+                  <formatJavadoc>false</formatJavadoc>
+                </palantirJavaFormat>
+                <removeUnusedImports/>
+                <importOrder/>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <id>check-format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Maven cannot test one module and only build its dependencies. So "moor test MODULE" names a source file of that
+           module, and every module without this file skips its tests. -->
+      <id>dependency-of-tested-module</id>
+      <activation>
+        <property>
+          <name>moorage.test.moduleWithFile</name>
+        </property>
+        <file>
+          <missing>${basedir}/${moorage.test.moduleWithFile}</missing>
+        </file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

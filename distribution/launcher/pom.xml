@@ -24,11 +24,6 @@
       <artifactId>moorage-cli</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-benchmarks</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <!-- Not on the class path: with what it needs of ours it goes into target/maven, against which plugins are built. -->
     <dependency>
       <groupId>io.moorage</groupId>
@@ -190,4 +185,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- In a checkout, only "moor bench", "moor dist" and the tests build the benchmarks. -->
+      <id>benchmarks</id>
+      <activation>
+        <property>
+          <name>!moorage.skipBenchmarks</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.moorage</groupId>
+          <artifactId>moorage-benchmarks</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

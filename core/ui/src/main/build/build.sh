@@ -24,7 +24,7 @@ is_up_to_date() {
     [ -z "$(find src/main package.json package-lock.json -newer "$stamp" -print | head -n 1)" ]
 }
 
-if is_up_to_date; then exit 0; fi
+if [ -z "${MOOR_CHECK_TYPES:-}" ] && is_up_to_date; then exit 0; fi
 for tool in node npm; do
   command -v "$tool" >/dev/null || plain_page "'$tool' is missing."
 done
@@ -39,7 +39,7 @@ if ! cmp -s package-lock.json node_modules/.moorage-lock; then
 fi
 
 : >"$stamp.new"
-node node_modules/typescript/bin/tsc --noEmit -p src/main/web
+if [ -n "${MOOR_CHECK_TYPES:-}" ]; then node node_modules/typescript/bin/tsc --noEmit -p src/main/web; fi
 rm -rf "$out"
 node src/main/build/bundle.mjs "$out"
 mv "$stamp.new" "$stamp"

@@ -32,7 +32,7 @@ final class MoorFolder {
         Files.copy(SCRIPT, root.resolve("moor"));
         executable(root.resolve("moor"));
         // No engine answers, whatever this machine has.
-        executable(Files.writeString(tools.resolve("docker"), "#!/bin/sh\nexit 1\n"));
+        tool("docker", "exit 1");
     }
 
     static MoorFolder archive(Path folder) throws IOException {
@@ -44,7 +44,16 @@ final class MoorFolder {
 
     static MoorFolder checkout(Path folder) throws IOException {
         var checkout = new MoorFolder(folder);
-        checkout.write("pom.xml", "<project>\n  <version>1.2.3</version>\n</project>\n");
+        try (var scripts = Files.newDirectoryStream(Path.of("scripts"))) {
+            for (Path script : scripts) {
+                checkout.write("distribution/launcher/" + script, Files.readString(script));
+            }
+        }
+        checkout.write("pom.xml", """
+                <module>core/cli</module>
+                <module>core/engine</module>
+                <module>agent/engine</module>
+                """);
         checkout.write("core/cli/pom.xml", "<project/>\n");
         checkout.write("core/cli/src/main/java/Moor.java", "class Moor {}\n");
         checkout.write("core/cli/src/test/java/MoorTest.java", "class MoorTest {}\n");
@@ -52,6 +61,12 @@ final class MoorFolder {
                 mkdir -p distribution/launcher/target/lib
                 touch distribution/launcher/target/moor.jar distribution/launcher/target/lib/a.jar""");
         return checkout;
+    }
+
+    /** Puts a shell script first on the launcher's PATH. */
+    MoorFolder tool(String name, String script) throws IOException {
+        executable(Files.writeString(tools.resolve(name), "#!/bin/sh\n" + script + "\n"));
+        return this;
     }
 
     /** What Maven does when it is called to build; each call is also counted. */

@@ -2,7 +2,6 @@ package io.moorage.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -91,7 +90,7 @@ class MoorTest {
         assertThat(before.output())
                 .contains("-Dmoorage.cache.maker=" + moor.root().resolve("moor"))
                 .doesNotContain("SharedArchiveFile");
-        assertThat(made.errors()).contains("made " + moor.home().resolve(".moor/cache/start-21-"));
+        assertThat(made.errors()).contains("created " + moor.home().resolve(".moor/cache/start-21-"));
         assertThat(after.output())
                 .contains("-XX:SharedArchiveFile=" + moor.home().resolve(".moor/cache/start-21-"));
         assertThat(other.output()).doesNotContain("AOTCache");
@@ -138,7 +137,7 @@ class MoorTest {
 
         // then
         assertThat(failed.exitCode()).isEqualTo(1);
-        assertThat(failed.errors()).contains("The start-up cache was not made.");
+        assertThat(failed.errors()).contains("Cannot create the start-up cache.");
         assertThat(moor.startCaches()).hasSize(3);
         assertThat(moor.home().resolve(".moor/cache/making")).doesNotExist();
     }
@@ -158,8 +157,8 @@ class MoorTest {
 
         // then
         assertThat(beside.exitCode()).isZero();
-        assertThat(beside.errors()).contains("another is making one");
-        assertThat(later.errors()).contains("made ");
+        assertThat(beside.errors()).contains("another process is creating");
+        assertThat(later.errors()).contains("created ");
         assertThat(making).doesNotExist();
     }
 
@@ -223,9 +222,9 @@ class MoorTest {
 
         // then
         assertThat(onOld.exitCode()).isEqualTo(1);
-        assertThat(onOld.errors()).contains("there is version 17 in it", "What to do:");
+        assertThat(onOld.errors()).contains("found version 17", "What to do:");
         assertThat(onBare.errors()).contains("version 25 without javac");
-        assertThat(onNone.errors()).contains("no such folder");
+        assertThat(onNone.errors()).contains("no such directory");
     }
 
     @Test
@@ -239,181 +238,5 @@ class MoorTest {
 
         // then
         assertThat(run.exitCode()).isEqualTo(3);
-    }
-
-    @Test
-    void shouldBuildOnceAndAgainOnlyWhenWhatRunsChanged() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder);
-        moor.jdk("98.0.1");
-
-        // when
-        moor.run(NOTHING, "ps");
-        moor.run(NOTHING, "ps");
-        moor.write("core/cli/src/test/java/MoorTest.java", "class MoorTest { }\n");
-        moor.write("README.md", "changed\n");
-        moor.run(NOTHING, "ps");
-
-        // then
-        assertThat(moor.callsOfMaven()).hasSize(1);
-
-        // when
-        moor.write("core/cli/src/main/java/Other.java", "class Other {}\n");
-        moor.run(NOTHING, "ps");
-        moor.delete("core/cli/src/main/java/Other.java");
-        moor.run(NOTHING, "ps");
-        moor.write("core/cli/pom.xml", "<project></project>\n");
-        var last = moor.run(NOTHING, "ps");
-
-        // then
-        assertThat(moor.callsOfMaven()).hasSize(4);
-        assertThat(last.exitCode()).isZero();
-    }
-
-    @Test
-    void shouldKeepTheLastThreeBuilds() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder);
-        moor.jdk("98.0.1");
-
-        // when
-        for (int i = 0; i < 5; i++) {
-            moor.write("core/cli/pom.xml", "<project>%d</project>\n".formatted(i));
-            moor.run(NOTHING, "ps");
-        }
-
-        // then
-        try (var builds = Files.newDirectoryStream(moor.root().resolve(".build"), "app-*")) {
-            assertThat(builds).hasSize(3);
-        }
-    }
-
-    @Test
-    void shouldPublishWhatPluginsAreBuiltAgainstButNotMavensNotesOfIt() throws Exception {
-        // given
-        var moor = MoorFolder.archive(folder);
-        moor.bundledRuntime("25.0.3");
-        moor.write("maven/io/moorage/api/1/api-1.jar", "jar").write("maven/io/moorage/api/1/api-1.pom", "pom");
-        moor.write("maven/io/moorage/api/1/_remote.repositories", "note");
-
-        // when
-        var first = moor.run(NOTHING, "publish");
-        moor.write("maven/io/moorage/api/1/api-1.jar", "newer jar");
-        moor.run(NOTHING, "publish");
-        moor.run(NOTHING, "publish", folder.resolve("other place").toString());
-
-        // then
-        Path published = moor.home().resolve(".m2/repository/io/moorage/api/1");
-        assertThat(first.errors()).contains("is in " + moor.home().resolve(".m2/repository"));
-        assertThat(published.resolve("api-1.jar")).hasContent("newer jar");
-        assertThat(published.resolve("api-1.pom")).hasContent("pom");
-        assertThat(published.resolve("_remote.repositories")).doesNotExist();
-        assertThat(folder.resolve("other place/io/moorage/api/1/api-1.jar")).hasContent("newer jar");
-    }
-
-    @Test
-    void shouldPublishWhatItHasBuiltInACheckout() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder).maven("""
-                mkdir -p distribution/launcher/target/lib distribution/launcher/target/maven/io
-                touch distribution/launcher/target/moor.jar distribution/launcher/target/maven/io/a.jar""");
-        moor.jdk("98.0.1");
-
-        // when
-        var run = moor.run(NOTHING, "publish");
-
-        // then
-        assertThat(run.exitCode()).as(run.errors()).isZero();
-        assertThat(moor.home().resolve(".m2/repository/io/a.jar")).exists();
-    }
-
-    @Test
-    void shouldShowTheEndOfTheLogWhenTheBuildFailsAndTryAgainNextTime() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder).maven("echo 'ERROR: no semicolon'; exit 1");
-        moor.jdk("98.0.1");
-
-        // when
-        var first = moor.run(NOTHING, "ps");
-        moor.run(NOTHING, "ps");
-
-        // then
-        assertThat(first.exitCode()).isEqualTo(1);
-        assertThat(first.errors()).contains("ERROR: no semicolon", ".build/build.log", "What to do:");
-        assertThat(first.output()).isEmpty();
-        assertThat(moor.callsOfMaven()).hasSize(2);
-    }
-
-    @Test
-    void shouldLeaveOutTestsWhoseNeedIsNotMetAndSayWhy() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder);
-        moor.jdk("98.0.1");
-        moor.write("core/cli/src/test/java/DockerTest.java", "@Tag(\"docker\") class DockerTest {}\n");
-
-        // when
-        var run = moor.run(NOTHING, "test", "--no-setup", "--seeds", "12");
-
-        // then
-        assertThat(moor.callsOfMaven())
-                .containsExactly("-B verify -Dmoorage.simulation.seeds=12 -Dmoorage.test.excludedGroups=docker");
-        assertThat(run.errors()).contains("1 test file(s) tagged \"docker\"", "--no-setup declined");
-    }
-
-    @Test
-    void shouldSayWhichTestsSkippedThemselvesAndWhy() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder).maven("""
-                        mkdir -p core/cli/target/surefire-reports
-                        cat >core/cli/target/surefire-reports/TEST-a.xml <<'XML'
-                        <testsuite>
-                          <testcase name="shouldSail" classname="io.moorage.A" time="0">
-                            <skipped message="no &quot;wind&quot;"/>
-                          </testcase>
-                          <testcase name="shouldRow" classname="io.moorage.A" time="0">
-                            <skipped type="x"><![CDATA[org.opentest4j.TestAbortedException: no oars
-                          \tat x]]></skipped>
-                          </testcase>
-                        </testsuite>
-                        XML""");
-        moor.jdk("98.0.1");
-
-        // when
-        var run = moor.run(NOTHING, "test");
-
-        // then
-        assertThat(run.errors()).contains("io.moorage.A.shouldSail: no \"wind\"", "io.moorage.A.shouldRow: no oars");
-    }
-
-    @Test
-    void shouldFailWhenTheSuiteFails() throws Exception {
-        // given
-        var moor = MoorFolder.checkout(folder).maven("exit 1");
-        moor.jdk("98.0.1");
-
-        // when
-        var run = moor.run(NOTHING, "test");
-
-        // then
-        assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.errors()).contains("the suite failed");
-    }
-
-    @Test
-    void shouldRefuseSeedsThatAreNoNumberAndSourcesInAnArchive() throws IOException, InterruptedException {
-        // given
-        var checkout = MoorFolder.checkout(folder.resolve("checkout"));
-        var archive = MoorFolder.archive(folder.resolve("archive"));
-
-        // when
-        var seeds = checkout.run(NOTHING, "test", "--seeds", "many");
-        var sources = archive.run(NOTHING, "test");
-
-        // then
-        assertThat(seeds.exitCode()).isEqualTo(1);
-        assertThat(seeds.errors()).contains("'--seeds many' is not a number of seeds");
-        assertThat(sources.exitCode()).isEqualTo(1);
-        assertThat(sources.errors()).contains("works in a source checkout only");
-        assertThat(checkout.callsOfMaven()).isEmpty();
     }
 }

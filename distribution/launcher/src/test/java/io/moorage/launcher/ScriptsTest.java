@@ -24,6 +24,8 @@ class ScriptsTest {
         Path root = Path.of("").toAbsolutePath().resolve("../..").normalize();
         var shellcheck = new ProcessBuilder(
                         "shellcheck",
+                        "--external-sources",
+                        "--check-sourced",
                         "moor",
                         ".ci/run",
                         "core/ui/src/main/build/build.sh",

@@ -1,0 +1,128 @@
+# shellcheck shell=bash
+# Builds a source checkout. Sourced by ./moor.
+
+MAVEN_MIN=3.8
+
+maven_version() { { mvn -v 2>/dev/null || true; } | LC_ALL=C sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p'; }
+
+is_good_maven() {
+  local have
+  have=$(maven_version)
+  [ -n "$have" ] && [ "$(printf '%s\n%s\n' "$MAVEN_MIN" "$have" | sort -V | head -n 1)" = "$MAVEN_MIN" ]
+}
+
+need_maven() {
+  export JAVA_HOME=$java_home
+  is_good_maven && return
+  if ! command -v mvn >/dev/null && may_install; then
+    mkdir -p "$root/.build"
+    apt_update_once
+    if apt_install "Maven" maven && hash -r && is_good_maven; then
+      return
+    fi
+  fi
+  local sudo commands have
+  sudo=$(as_root)
+  have=$(maven_version)
+  case $os_family in
+    debian) commands="${sudo}apt-get install -y maven" ;;
+    fedora) commands="${sudo}dnf install -y maven" ;;
+    arch) commands="${sudo}pacman -S maven" ;;
+    alpine) commands="${sudo}apk add maven" ;;
+    suse) commands="${sudo}zypper install maven" ;;
+    macos) commands="brew install maven" ;;
+    *) commands="curl -s https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install maven" ;;
+  esac
+  fail "Maven $MAVEN_MIN or newer is missing on this system ($os_name)." \
+    "This is a source checkout, which Maven builds; found: ${have:-none on PATH}." "$commands"
+}
+
+# The web UI needs Node and npm. Without them the build packages a page with installation instructions.
+want_npm() {
+  [ -f "$root/core/ui/package.json" ] || return 0
+  if command -v node >/dev/null && command -v npm >/dev/null; then return 0; fi
+  if may_install; then
+    mkdir -p "$root/.build"
+    apt_update_once
+    if apt_install "Node with npm (for the web UI)" nodejs npm; then return 0; fi
+  fi
+  say "moor: Node 18 or newer with npm is missing; building without the web UI."
+}
+
+# A build exits before the optimizing compiler pays off. The user's MAVEN_OPTS come last and take precedence.
+maven() {
+  (cd "$root" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC ${MAVEN_OPTS:-}" \
+    mvn -B "$@")
+}
+
+# Prints the directory of the last build.
+app_home() { printf '%s\n' "$root/.build/$(cat "$root/.build/app")"; }
+
+is_built() { [ -f "$root/.build/app" ] && [ -f "$(app_home)/moor.jar" ]; }
+
+is_up_to_date() {
+  local stamp=$root/.build/stamp
+  [ -f "$stamp" ] && is_built || return 1
+  [ "$1" != benchmarks ] || [ "$(cat "$stamp")" = benchmarks ] || return 1
+  # Directories count too: a deleted file leaves no other trace.
+  [ -z "$(cd "$root" && find . \
+    \( -name target -o -name node_modules -o -name .git -o -name .build -o -path '*/src/test' \) -prune -o \
+    \( -name pom.xml -o -name 'package*.json' -o -path '*/src/*' \) -newer "$stamp" -print 2>/dev/null | head -n 1)" ]
+}
+
+# Commands run from a copy of the build, because a JVM fails to load classes once its jars are replaced.
+keep_built() {
+  local name directory
+  name=app-$(date +%Y%m%d-%H%M%S)-$$
+  mkdir "$root/.build/$name"
+  cp -R "$root/distribution/launcher/target/moor.jar" "$root/distribution/launcher/target/lib" "$root/.build/$name/"
+  for directory in plugins maven; do
+    if [ -d "$root/distribution/launcher/target/$directory" ]; then
+      cp -R "$root/distribution/launcher/target/$directory" "$root/.build/$name/"
+    fi
+  done
+  echo "$name" >"$root/.build/app"
+  # The last three stay, for processes that still run from them.
+  find "$root/.build" -maxdepth 1 -name 'app-*' | sort -r | tail -n +4 | while IFS= read -r old; do rm -rf "$old"; done
+}
+
+# Reads Maven's output and prints one line for each module.
+print_progress() {
+  local line module='Building Moorage :: (.*) [^ ]+ +(\[[0-9]+/[0-9]+\])$'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then say "  ${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"; fi
+  done
+}
+
+# Builds the product if the sources changed. $1 is "benchmarks" to include them.
+build() {
+  mkdir -p "$root/.build"
+  need_java jdk
+  if is_up_to_date "$1"; then return; fi
+  # Concurrent builds would write to the same target directories.
+  exec 9>"$root/.build/lock"
+  if command -v flock >/dev/null; then flock 9; fi
+  if ! is_up_to_date "$1"; then compile "$1" 9>&-; fi
+  exec 9>&-
+}
+
+compile() {
+  local options=(-T1C -Dmoorage.skipAnalysis -Dmoorage.test.skipCompile -DskipTests) started=$SECONDS
+  [ "$1" = benchmarks ] || options+=(-Dmoorage.skipBenchmarks)
+  need_maven
+  want_npm
+  say "moor: building (log: .build/build.log)"
+  # The stamp predates the build, so that an edit during the build triggers another.
+  echo "$1" >"$root/.build/stamp.new"
+  # Maven would leave the jars of dependencies that are no longer used.
+  rm -rf "$root/distribution/launcher/target/lib"
+  if ! maven "${options[@]}" -pl distribution/launcher -am package 2>&1 </dev/null |
+    tee "$root/.build/build.log" | print_progress; then
+    tail -n 30 "$root/.build/build.log" >&2
+    fail "The build failed." "Maven's last output is above; the full log is $root/.build/build.log." \
+      "Fix the error above and retry."
+  fi
+  keep_built
+  mv "$root/.build/stamp.new" "$root/.build/stamp"
+  say "moor: built in $((SECONDS - started)) s."
+}

@@ -1,0 +1,39 @@
+# shellcheck shell=bash
+# Summarizes a test run from Surefire's reports and Maven's log. Sourced by test.sh.
+
+reports_of_this_run() {
+  find "$root"/*/*/target/surefire-reports -name 'TEST-*.xml' 2>/dev/null || true
+}
+
+# Prints the tests that skipped themselves, each with its reason.
+print_skipped() {
+  reports_of_this_run | while IFS= read -r report; do
+    LC_ALL=C awk '
+      /<testcase / { name = $0; class = $0
+        sub(/.* name="/, "", name); sub(/".*/, "", name); sub(/.* classname="/, "", class); sub(/".*/, "", class) }
+      /<skipped/ { why = $0
+        if (why ~ /message="/) { sub(/.*message="/, "", why); sub(/".*/, "", why) }
+        else if (why ~ /CDATA\[[^ ]*: /) sub(/.*CDATA\[[^ ]*: /, "", why)
+        else why = "no reason given"
+        gsub(/&quot;/, "\"", why); gsub(/&lt;/, "<", why); gsub(/&gt;/, ">", why); gsub(/&#10;/, " ", why); gsub(/&amp;/, "\\&", why)
+        print "  " class "." name ": " why }' "$report"
+  done
+}
+
+print_slowest() {
+  reports_of_this_run | while IFS= read -r report; do
+    LC_ALL=C sed -n '/<testsuite /{s/.* name="\([^"]*\)".* time="\([0-9.]*\)".*/\2 \1/p;q;}' "$report"
+  done | LC_ALL=C sort -rn | LC_ALL=C awk 'NR <= 10 { printf "  %6.1f s  %s\n", $1, $2 }'
+}
+
+# Prints the compiler and Error Prone warnings of files that .ci/lint-exempt.txt does not list.
+print_new_warnings() {
+  local line
+  { grep -aE '^\[WARNING\] .*\.java:\[' "$root/.build/test.log" || true; } | sort -u | while IFS= read -r line; do
+    line=${line#"[WARNING] $root/"}
+    grep -qsxF "${line%%:\[*}" "$root/.ci/lint-exempt.txt" || printf '  %s\n' "$line"
+  done
+}
+
+# Prints a heading and its lines, unless there are no lines.
+print_section() { [ -z "$2" ] || say "moor: $1"$'\n'"$2"; }

@@ -1,0 +1,119 @@
+# shellcheck shell=bash
+# Installs and starts what the tests need beyond a JDK and Maven. Sourced by test.sh.
+
+# A row applies if a selected test has its JUnit tag. The check tells whether this machine meets the requirement.
+# tag      | check            | apt packages       | start         | purpose
+needs_table() {
+  cat <<'TABLE'
+docker     | docker_answers   | docker.io          | start_docker  | a Docker engine (for tests that run containers)
+docker     | busybox_is_there | busybox-static     | -             | a static busybox (for test images)
+browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
+shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
+root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
+TABLE
+}
+
+docker_answers() {
+  if command -v docker >/dev/null; then
+    docker version >/dev/null 2>&1
+  else
+    [ -S /var/run/docker.sock ] && command -v curl >/dev/null &&
+      curl -s --max-time 5 --unix-socket /var/run/docker.sock http://docker/_ping >/dev/null 2>&1
+  fi
+}
+
+busybox_is_there() { [ -x /bin/busybox ] || [ -x /usr/bin/busybox ]; }
+
+browser_is_there() { command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null; }
+
+shellcheck_there() { command -v shellcheck >/dev/null; }
+
+started_docker=
+stop_docker_service=
+
+# An engine that was killed leaves its process id behind; once another process has that number, the next engine takes
+# itself for a second one and does not start.
+forget_dead_engines() {
+  local name pid
+  for name in dockerd:/var/run/docker.pid containerd:/var/run/docker/containerd/containerd.pid; do
+    pid=$(cat "${name#*:}" 2>/dev/null) || continue
+    [ "$(cat "/proc/$pid/comm" 2>/dev/null)" = "${name%%:*}" ] || rm -f "${name#*:}"
+  done
+}
+
+# A container inside a container may refuse overlay file systems or packet filters, so plainer ways are tried in turn.
+start_docker() {
+  local way i
+  command -v dockerd >/dev/null || return 1
+  forget_dead_engines
+  for way in "" "--storage-driver=vfs" "--storage-driver=vfs --iptables=false --ip6tables=false --bridge=none"; do
+    say "moor: no Docker engine is running; starting dockerd${way:+ $way} (log: .build/dockerd.log)."
+    # shellcheck disable=SC2086 # several flags in one variable
+    dockerd $way >>"$root/.build/dockerd.log" 2>&1 &
+    started_docker=$!
+    for ((i = 0; i < 60; i++)); do
+      docker_answers && return 0
+      kill -0 "$started_docker" 2>/dev/null || break
+      sleep 0.5
+    done
+    stop_docker
+  done
+  return 1
+}
+
+stop_docker() {
+  if [ -n "$started_docker" ]; then
+    kill "$started_docker" 2>/dev/null || true
+    wait "$started_docker" 2>/dev/null || true
+    started_docker=
+  fi
+  if [ -n "$stop_docker_service" ]; then
+    if [ -d /run/systemd/system ]; then systemctl stop docker.socket docker; else service docker stop; fi >/dev/null 2>&1 || true
+    stop_docker_service=
+  fi
+}
+
+# Meets one requirement of the table, or else adds its tag to left_out and the cause to reasons.
+meet_need() {
+  local tag=$1 check=$2 packages=$3 start=$4 purpose=$5 tests why
+  case ",$left_out," in *",$tag,"*) return ;; esac
+  tests=$(selected_files_with_tag "$tag" | wc -l | tr -d ' ')
+  if [ "$tests" = 0 ] || "$check"; then return; fi
+  why="it is not available"
+  if [ "$setup" = no ] && [ "$packages" != - ]; then
+    why="it is missing and --no-setup was given"
+  elif may_install && [ "$packages" != - ]; then
+    if ! { [ "$start" != - ] && "$start"; }; then
+      apt_update_once
+      # shellcheck disable=SC2086 # several packages in one field
+      apt_install "$purpose" $packages || why="apt-get could not install $packages; see .build/setup.log"
+      if "$check"; then
+        # The package started its service by itself.
+        if [ "$check" = docker_answers ]; then stop_docker_service=yes; fi
+      elif [ "$start" != - ]; then
+        "$start" || true
+      fi
+    fi
+    if "$check"; then return; fi
+    case $why in apt-get*) ;; *) why="it is installed but does not respond; see .build/*.log" ;; esac
+    if [ "$start" = start_docker ] && [ -s "$root/.build/dockerd.log" ]; then why="$why; dockerd reported: $(tail -n 1 "$root/.build/dockerd.log")"; fi
+  elif [ "$packages" != - ]; then
+    why="it is missing, and moor installs it only as root on Debian or Ubuntu"
+  fi
+  left_out="$left_out${left_out:+,}$tag"
+  reasons="$reasons  $tests test file(s) tagged \"$tag\" need $purpose: $why."$'\n'
+}
+
+field() {
+  local value=$1
+  value=${value#"${value%%[![:space:]]*}"}
+  printf '%s' "${value%"${value##*[![:space:]]}"}"
+}
+
+meet_needs() {
+  local tag check packages start purpose
+  left_out='' reasons=''
+  while IFS='|' read -r tag check packages start purpose <&3; do
+    meet_need "$(field "$tag")" "$(field "$check")" "$(field "$packages")" "$(field "$start")" "$(field "$purpose")"
+  done 3< <(needs_table)
+}

@@ -1,0 +1,122 @@
+# shellcheck shell=bash
+# "./moor test": selects a tier of tests and runs it (see docs/development.md). Sourced by ./moor.
+
+# shellcheck source=distribution/launcher/scripts/test-setup.sh
+. "$root/distribution/launcher/scripts/test-setup.sh"
+# shellcheck source=distribution/launcher/scripts/test-report.sh
+. "$root/distribution/launcher/scripts/test-report.sh"
+
+# Each suite is a JUnit tag.
+SUITES="simulation faults scenarios replay packaging upgrade"
+
+test_usage_error() {
+  fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE]', with --no-setup or --seeds N."
+}
+
+modules() { LC_ALL=C sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$root/pom.xml"; }
+
+# Sets module from a module's directory (core/master) or the last part of it (master).
+find_module() {
+  local wanted=${1#./} candidate
+  wanted=${wanted%/}
+  for candidate in $(modules); do
+    case $candidate in "$wanted" | */"$wanted") module="$module${module:+ }$candidate" ;; esac
+  done
+  case $module in
+    "") test_usage_error "Unknown module '$1'." "The modules are: $(modules | xargs)." ;;
+    *" "*) test_usage_error "Module name '$1' is ambiguous." "It matches: $module." ;;
+  esac
+}
+
+# Prints the source files of the selected tests. A pattern that is no plain class name selects the whole module.
+selected_files() {
+  local directory name='*'
+  [[ ! ${pattern%%#*} =~ ^[A-Za-z0-9]+$ ]] || name=${pattern%%#*}
+  for directory in ${module:-$(modules)}; do
+    (cd "$root" && find "$directory/src/test" -name "$name.java" 2>/dev/null) || true
+  done
+}
+
+selected_files_with_tag() { selected_files | (cd "$root" && xargs grep -l "@Tag(\"$1\")" /dev/null) || true; }
+
+# Sets setup, full, suite, module and pattern, and adds to options.
+parse_test_arguments() {
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --no-setup) setup=no ;;
+      --full) full=yes ;;
+      -h | --help) usage && exit ;;
+      --seeds)
+        [[ ${2:-} =~ ^[1-9][0-9]*$ ]] ||
+          test_usage_error "'--seeds ${2:-}' is not a number of seeds." "The value must be a positive integer."
+        options+=("-Dmoorage.simulation.seeds=$2")
+        shift
+        ;;
+      -*) test_usage_error "Unknown option '$1'." "The options are --full, --no-setup and --seeds." ;;
+      *)
+        if [ -n "$suite$pattern" ]; then
+          test_usage_error "Unexpected argument '$1'." "A run takes one suite, or one module and one test pattern."
+        elif [ -n "$module" ]; then
+          pattern=$1
+        elif [ -z "$full" ]; then
+          find_module "$1"
+        elif [[ " $SUITES " == *" $1 "* ]]; then
+          suite=$1
+        else
+          test_usage_error "Unknown suite '$1'." "The suites are: $SUITES."
+        fi
+        ;;
+    esac
+    shift
+  done
+}
+
+# Adds the Maven options and goal that select the tests.
+select_tests() {
+  local file excluded=$left_out
+  # A test that is requested by name runs whatever its tier.
+  [ -n "$full$pattern" ] || excluded=full${excluded:+,}$excluded
+  options+=("-Dmoorage.test.excludedGroups=$excluded")
+  [ -z "$full" ] || options+=(-Dmoorage.test.full=true -Dmoorage.test.jit=)
+  if [ -n "$module" ]; then
+    file=$(selected_files | grep 'Test\.java$' | sort | tail -n 1) ||
+      test_usage_error "No tests to run." "Module '$module' has no test class${pattern:+ named ${pattern%%#*}}."
+    [ -z "$pattern" ] || options+=("-Dtest=$pattern")
+    options+=(-Dmoorage.skipAnalysis "-Dmoorage.test.moduleWithFile=${file#"$module"/}" -DfailIfNoTests)
+    options+=(-pl "$module" -am package)
+  elif [ -n "$suite" ]; then
+    options+=(-Dmoorage.skipAnalysis "-Dgroups=$suite")
+    options+=(-pl "$(selected_files_with_tag "$suite" | sed 's|/src/test/.*||' | sort -u | paste -sd , -)" -am package)
+  else
+    # Static analysis runs inside the compiler, which would skip the classes of an earlier build.
+    rm -rf "$root"/*/*/target/{classes,test-classes,maven-status}
+    options+=(verify)
+  fi
+}
+
+run_tests() {
+  local setup=yes full='' suite='' module='' pattern='' options=(-T2 -DforkCount=2) code=0 warnings
+  parse_test_arguments "$@"
+  mkdir -p "$root/.build"
+  if [ "$setup" = no ]; then export MOOR_NO_SETUP=1; fi
+  need_java jdk
+  need_maven
+  want_npm
+  trap stop_docker EXIT
+  meet_needs
+  select_tests
+  rm -rf "$root"/*/*/target/surefire-reports
+  say "moor: mvn -B ${options[*]} (JDK: $java_home)"
+  maven "${options[@]}" 2>&1 | tee "$root/.build/test.log" || code=$?
+  warnings=$(print_new_warnings)
+  print_section "slowest test classes:" "$(print_slowest)"
+  print_section "skipped tests:" "$reasons$(print_skipped)"
+  print_section "static analysis failed; fix these warnings:" "$warnings"
+  [ -z "$warnings" ] || code=1
+  if [ "$code" = 0 ]; then
+    say "moor: the test run passed in $SECONDS s."
+  else
+    say "moor: the test run failed; see .build/test.log and each module's target/surefire-reports."
+  fi
+  return "$code"
+}

@@ -1,0 +1,174 @@
+package io.moorage.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How {@code ./moor test} selects tests and reports the result. */
+class TestCommandTest {
+    private static final Map<String, String> NOTHING = Map.of();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldLeaveOutTestsWhoseNeedIsNotMetAndSayWhy() throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder);
+        moor.jdk("98.0.1");
+        moor.write("core/cli/src/test/java/DockerTest.java", "@Tag(\"docker\") class DockerTest {}\n");
+
+        // when
+        var run = moor.run(NOTHING, "test", "--no-setup", "--seeds", "12");
+
+        // then
+        assertThat(moor.callsOfMaven())
+                .singleElement()
+                .asString()
+                .endsWith("-Dmoorage.simulation.seeds=12 -Dmoorage.test.excludedGroups=full,docker verify");
+        assertThat(run.errors()).contains("1 test file(s) tagged \"docker\"", "--no-setup was given");
+    }
+
+    @Test
+    void shouldSayWhichTestsSkippedThemselvesAndWhy() throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder).maven("""
+                        mkdir -p core/cli/target/surefire-reports
+                        cat >core/cli/target/surefire-reports/TEST-a.xml <<'XML'
+                        <testsuite>
+                          <testcase name="shouldSail" classname="io.moorage.A" time="0">
+                            <skipped message="no &quot;wind&quot;"/>
+                          </testcase>
+                          <testcase name="shouldRow" classname="io.moorage.A" time="0">
+                            <skipped type="x"><![CDATA[org.opentest4j.TestAbortedException: no oars
+                          \tat x]]></skipped>
+                          </testcase>
+                        </testsuite>
+                        XML""");
+        moor.jdk("98.0.1");
+
+        // when
+        var run = moor.run(NOTHING, "test");
+
+        // then
+        assertThat(run.errors()).contains("io.moorage.A.shouldSail: no \"wind\"", "io.moorage.A.shouldRow: no oars");
+    }
+
+    @Test
+    void shouldFailWhenTheSuiteFails() throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder).maven("exit 1");
+        moor.jdk("98.0.1");
+
+        // when
+        var run = moor.run(NOTHING, "test");
+
+        // then
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.errors()).contains("the test run failed");
+    }
+
+    @Test
+    void shouldRefuseSeedsThatAreNoNumberAndSourcesInAnArchive() throws IOException, InterruptedException {
+        // given
+        var checkout = MoorFolder.checkout(folder.resolve("checkout"));
+        var archive = MoorFolder.archive(folder.resolve("archive"));
+
+        // when
+        var seeds = checkout.run(NOTHING, "test", "--seeds", "many");
+        var sources = archive.run(NOTHING, "test");
+
+        // then
+        assertThat(seeds.exitCode()).isEqualTo(1);
+        assertThat(seeds.errors()).contains("'--seeds many' is not a number of seeds");
+        assertThat(sources.exitCode()).isEqualTo(1);
+        assertThat(sources.errors()).contains("works in a source checkout only");
+        assertThat(checkout.callsOfMaven()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "test cli, excludedGroups=full, -pl core/cli -am",
+        "test core/cli/ MoorTest#one, -Dtest=MoorTest#one, moduleWithFile=src/test/java/MoorTest.java",
+        "test --full faults, -Dgroups=faults, -pl agent/engine -am",
+        "test --full, excludedGroups= -Dmoorage.test.full=true, verify"
+    })
+    void shouldSelectATier(String command, String filter, String scope) throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder).write("agent/engine/src/test/java/ATest.java", "@Tag(\"faults\")");
+        moor.jdk("98.0.1");
+
+        // when
+        moor.run(NOTHING, command.split(" ", -1));
+
+        // then
+        assertThat(moor.callsOfMaven()).singleElement().asString().contains(filter, scope);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "test clj, Unknown module 'clj'",
+        "test engine, core/engine agent/engine",
+        "test cli NoTest, no test class named NoTest",
+        "test --full nothing, Unknown suite 'nothing'",
+        "test --fast, Unknown option '--fast'"
+    })
+    void shouldRejectAnInvalidSelection(String command, String error) throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder);
+        moor.jdk("98.0.1");
+
+        // when
+        var run = moor.run(NOTHING, command.split(" ", -1));
+
+        // then
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.errors()).contains(error);
+        assertThat(moor.callsOfMaven()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Old, 0", "New, 1"})
+    void shouldFailOnAWarningUnlessItsFileIsExempt(String name, int exitCode) throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder)
+                .write(".ci/lint-exempt.txt", "core/Old.java\n")
+                .maven("echo \"[WARNING] $PWD/core/%s.java:[1,2] [UnusedVariable] x\"".formatted(name));
+        moor.jdk("98.0.1");
+
+        // when
+        var run = moor.run(NOTHING, "test");
+
+        // then
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void shouldPrintTheTenSlowestClasses() throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder).maven("""
+                mkdir -p core/cli/target/surefire-reports && cd core/cli/target/surefire-reports
+                for i in $(seq 12); do
+                  printf '<testsuite version="3" name="Class%s" time="%s.5">\\n' $i $i >TEST-$i.xml
+                done""");
+        moor.jdk("98.0.1");
+
+        // when
+        var run = moor.run(NOTHING, "test");
+
+        // then
+        assertThat(run.errors()
+                        .lines()
+                        .filter(line -> line.contains(" s  Class"))
+                        .map(String::strip))
+                .hasSize(10)
+                .startsWith("12.5 s  Class12")
+                .endsWith("3.5 s  Class3");
+    }
+}
