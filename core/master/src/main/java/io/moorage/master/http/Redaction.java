@@ -5,9 +5,8 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +16,16 @@ import org.jspecify.annotations.Nullable;
  * is kept for another role helps who waits, and whose it is does not.
  */
 final class Redaction {
-    /** Sentences have every name between these. */
-    private static final Pattern NAME = Pattern.compile("'([^']+)'");
+    /** What precedes a name: a quote, or the start of a reservation, as in {@code cpus(eng)} and {@code (DYNAMIC,eng)}. */
+    private static final Pattern BEFORE_NAME = Pattern.compile("'|\\((?:STATIC,|DYNAMIC,)?");
 
+    /** Replaces a JSON value that is a hidden name. Clients may compare against it. */
     private static final String ANOTHER = "another's";
 
-    private final Set<String> hidden = new HashSet<>();
+    /** Replaces a hidden name inside a message. */
+    private static final String HIDDEN = "<hidden>";
+
+    private final NavigableSet<String> hidden = new TreeSet<>();
 
     private Redaction(ClusterState state, Sight sight) {
         for (var framework : state.decided().frameworks().values()) {
@@ -40,6 +43,7 @@ final class Redaction {
                                 .flatMap(resource -> resource.kind().reservations().stream())
                                 .map(reservation -> reservation.role()))
                 .flatMap(roles -> roles)
+                .flatMap(Redaction::withAncestors)
                 .distinct()
                 .filter(role -> !sight.role(role))
                 .map(Role::value)
@@ -66,14 +70,50 @@ final class Redaction {
                 array.forEach(item -> copy.add(redacted(item)));
                 yield copy;
             }
-            case String text ->
-                hidden.contains(text)
-                        ? ANOTHER
-                        : NAME.matcher(text)
-                                .replaceAll(name -> hidden.contains(name.group(1))
-                                        ? ANOTHER
-                                        : Matcher.quoteReplacement(name.group()));
+            case String text -> hidden.contains(text) ? ANOTHER : redactedMessage(text);
             default -> value;
         };
+    }
+
+    /** Tries every quote as the start of a name. Quotes cannot be paired, because both prose and names may contain apostrophes. */
+    private String redactedMessage(String text) {
+        var result = new StringBuilder();
+        var before = BEFORE_NAME.matcher(text);
+        int position = 0;
+        while (before.find(position)) {
+            int start = before.end();
+            result.append(text, position, start);
+            position = endOfHiddenName(text, start, before.group().equals("'") ? "'" : "),");
+            if (position > start) {
+                result.append(HIDDEN);
+            }
+        }
+        return result.append(text, position, text.length()).toString();
+    }
+
+    /** The end of the longest hidden name at {@code start}, or {@code start} if there is none. A truncated message may end mid-name. */
+    private int endOfHiddenName(String text, int start, String terminators) {
+        int found = start;
+        for (int end = start + 1; end <= text.length(); end++) {
+            var prefix = text.substring(start, end);
+            var name = hidden.ceiling(prefix);
+            if (name == null || !name.startsWith(prefix)) {
+                break;
+            }
+            if (end == text.length() || (name.equals(prefix) && terminators.indexOf(text.charAt(end)) >= 0)) {
+                found = end;
+            }
+        }
+        return found;
+    }
+
+    /** Shares are compared between parent roles, which need not appear anywhere else in the state. */
+    private static Stream<Role> withAncestors(Role role) {
+        int slash = role.value().lastIndexOf('/');
+        if (slash < 0) {
+            return Stream.of(role);
+        }
+        var parent = new Role(role.value().substring(0, slash));
+        return Stream.concat(Stream.of(role), withAncestors(parent));
     }
 }
