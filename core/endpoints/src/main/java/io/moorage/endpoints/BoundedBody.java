@@ -40,7 +40,7 @@ public final class BoundedBody {
                 answer(
                         request,
                         400,
-                        "The body's JSON is not UTF-8, or has half of a character: a surrogate without its partner.");
+                        "The JSON request body is not valid UTF-8 or contains an unpaired surrogate.");
             } else if (!over[0]) {
                 reader.accept(body);
             }
@@ -59,7 +59,7 @@ public final class BoundedBody {
 
     private static void refuse(Vertx vertx, HttpServerRequest request, int bytesMax) {
         request.response().putHeader("connection", "close");
-        answer(request, 413, "A body has at most %d bytes.".formatted(bytesMax));
+        answer(request, 413, "The request body must be at most %d bytes.".formatted(bytesMax));
         // Closing at once would take the answer from a sender that is still sending.
         vertx.setTimer(DRAIN_MILLIS, timer -> request.connection().close());
     }

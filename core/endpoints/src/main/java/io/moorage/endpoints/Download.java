@@ -35,7 +35,7 @@ final class Download {
                 // Whatever a task wrote, no browser is to run it.
                 .putHeader("content-type", "application/octet-stream")
                 .putHeader("x-content-type-options", "nosniff")
-                .exceptionHandler(error -> LOG.debug("A download was not read to its end.", error));
+                .exceptionHandler(error -> LOG.debug("A download was interrupted.", error));
         if (request.headers().contains("accept-encoding")) {
             // Compressing all of a long log would hold up the event loop.
             response.putHeader("content-encoding", "identity");
@@ -55,7 +55,7 @@ final class Download {
         }
         Callable<Buffer> chunk = this::read;
         workers.executeBlocking(chunk, false).onSuccess(this::write).onFailure(error -> {
-            LOG.debug("'{}' cannot be read on.", file.name(), error);
+            LOG.debug("Cannot continue reading '{}'.", file.name(), error);
             breakOff();
         });
     }
@@ -85,7 +85,7 @@ final class Download {
         try {
             file.channel().close();
         } catch (IOException e) {
-            LOG.debug("'{}' did not close.", file.name(), e);
+            LOG.debug("Cannot close '{}'.", file.name(), e);
         }
         if (left == 0 && !response.ended()) {
             response.end();

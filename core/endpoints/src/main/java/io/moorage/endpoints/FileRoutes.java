@@ -166,7 +166,7 @@ public final class FileRoutes {
             return otherwise;
         }
         if (!text.matches("-?[0-9]{1,18}")) {
-            throw new IllegalArgumentException("Failed to parse %s: '%s' is no whole number.".formatted(name, text));
+            throw new IllegalArgumentException("Failed to parse %s: '%s' is not an integer.".formatted(name, text));
         }
         return Long.parseLong(text);
     }

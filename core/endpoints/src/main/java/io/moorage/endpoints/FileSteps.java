@@ -74,7 +74,7 @@ public final class FileSteps {
             return secure;
         }
         stream.close();
-        throw new IOException("this file system cannot open folders without following links");
+        throw new IOException("this file system cannot open directories without following links");
     }
 
     private static <T> T descend(SecureDirectoryStream<Path> folder, Path name, List<String> rest, Visit<T> visit)

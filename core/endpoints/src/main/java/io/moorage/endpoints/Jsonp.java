@@ -28,10 +28,10 @@ public final class Jsonp {
             return Optional.empty();
         }
         if (!CALLBACK.matcher(callback).matches()) {
-            return Optional.of(new Refused(400, "'jsonp' is to be the name of a function"));
+            return Optional.of(new Refused(400, "'jsonp' must be a function name"));
         }
         return "cross-site".equals(request.getHeader("sec-fetch-site"))
-                ? Optional.of(new Refused(403, "A page of another site may not read this"))
+                ? Optional.of(new Refused(403, "Cross-origin reads are not allowed"))
                 : Optional.empty();
     }
 

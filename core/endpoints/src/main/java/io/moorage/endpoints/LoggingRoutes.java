@@ -45,7 +45,7 @@ public final class LoggingRoutes {
             throw new IllegalArgumentException(
                     "Expecting '%s=value' in query".formatted(level == null ? "level" : "duration"));
         } else if ("cross-site".equals(context.request().getHeader("sec-fetch-site"))) {
-            new Refused(403, "A page of another site may not change this").answer(context.response());
+            new Refused(403, "Cross-origin changes are not allowed").answer(context.response());
         } else {
             if (!level.matches("[0-9]{1,4}")) {
                 throw new IllegalArgumentException("Invalid level '%s'".formatted(level));
@@ -57,7 +57,7 @@ public final class LoggingRoutes {
 
     private void set(int level, Duration duration) {
         if (duration.compareTo(MAX) > 0) {
-            throw new IllegalArgumentException("A level is raised for %s at most".formatted(MesosDuration.format(MAX)));
+            throw new IllegalArgumentException("The log level can be raised for at most %s".formatted(MesosDuration.format(MAX)));
         }
         log.setLevel(level, duration);
     }
@@ -79,7 +79,7 @@ public final class LoggingRoutes {
                 .flatMap(duration -> duration.number("nanoseconds"))
                 .orElse(0L);
         if (nanos < 0) {
-            throw new IllegalArgumentException("A level is raised for a time that is not negative");
+            throw new IllegalArgumentException("The duration must not be negative");
         }
         set((int) Math.clamp(call.number("level").orElse(0L), 0L, 9L), Duration.ofNanos(nanos));
     }

@@ -36,7 +36,7 @@ public final class MesosDuration {
         var parts = FORM.matcher(text.strip());
         var unit = parts.matches() ? UNITS.get(parts.group(2)) : null;
         if (unit == null) {
-            throw new IllegalArgumentException("'%s' is no time: it is a number and one of %s, as in 75secs"
+            throw new IllegalArgumentException("'%s' is not a valid duration: expected a number followed by one of %s, such as 75secs"
                     .formatted(text, String.join(", ", UNITS.keySet())));
         }
         try {
@@ -45,7 +45,7 @@ public final class MesosDuration {
                     .toBigInteger()
                     .longValueExact());
         } catch (ArithmeticException tooLong) {
-            throw new IllegalArgumentException("'%s' is too long a time".formatted(text), tooLong);
+            throw new IllegalArgumentException("Duration '%s' is too long".formatted(text), tooLong);
         }
     }
 

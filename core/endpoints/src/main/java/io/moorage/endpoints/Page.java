@@ -23,7 +23,7 @@ public record Page(int offset, int limit) {
         }
         if (!given.matches("[0-9]{1,9}")) {
             throw new IllegalArgumentException(
-                    "Failed to parse query parameter '%s': it is to be a number from 0 to 999999999".formatted(name));
+                    "Failed to parse query parameter '%s': expected a number from 0 to 999999999".formatted(name));
         }
         return Integer.parseInt(given);
     }

@@ -111,7 +111,7 @@ public final class ProcessCalls {
             case "LIST_FILES" -> files.listFiles(call.member().orElseThrow());
             case "READ_FILE" -> files.readFile(call.member().orElseThrow());
             case "GET_LOGGING_LEVEL" -> logging.level();
-            default -> throw new IllegalArgumentException("'%s' is no such call.".formatted(call.type()));
+            default -> throw new IllegalArgumentException("Unsupported call '%s'.".formatted(call.type()));
         };
         return builder(whose + ".Response")
                 .set("type", call.type())

@@ -54,7 +54,7 @@ public final class ProcessLog implements AutoCloseable {
         var path = file.toAbsolutePath();
         Files.createDirectories(path.getParent());
         if (!Files.isWritable(path.getParent()) || (Files.exists(path) && !Files.isWritable(path))) {
-            throw new IOException("The log '%s' cannot be written. Give the process the right to, or another folder."
+            throw new IOException("Cannot write to log file '%s'. Grant the process write permission, or use another directory."
                     .formatted(path));
         }
         var appender = appender(context(), path.toString());

@@ -29,7 +29,7 @@ public record AllocationConfig(
         fairShareExcluded = Set.copyOf(fairShareExcluded);
         if (offersMax < 1) {
             throw new IllegalArgumentException(
-                    "A framework may hold at least one offer, but is to hold at most %d.".formatted(offersMax));
+                    "The offer limit per framework must be at least 1; got %d.".formatted(offersMax));
         }
     }
 

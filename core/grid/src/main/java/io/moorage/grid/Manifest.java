@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  */
 record Manifest(long sequence, long command, long gridPosition, Map<String, Long> pages) {
     static final VersionedCodec<Manifest> CODEC =
-            new VersionedCodec<>("The manifest of the grid's pages", 1, Manifest.class);
-    static final VersionedCodec<StatePage> PAGES = new VersionedCodec<>("A page of the grid", 3, StatePage.class);
+            new VersionedCodec<>("The grid page manifest", 1, Manifest.class);
+    static final VersionedCodec<StatePage> PAGES = new VersionedCodec<>("A grid page", 3, StatePage.class);
 
     Manifest {
         pages = Collections.unmodifiableMap(new HashMap<>(pages));

@@ -14,7 +14,7 @@ public record RingBounds(int entriesMax, int entryBytes, int gatheredBytesMax) {
     public RingBounds {
         if (entriesMax < 8 || entryBytes < 1 || gatheredBytesMax < entryBytes) {
             throw new IllegalArgumentException(
-                    "A ring has at least 8 entries and gathers at least one of them, but this has %d of %d bytes and gathers %d bytes."
+                    "A ring buffer needs at least 8 entries and a batch limit of at least one entry; got capacity %d, entry size %d bytes and batch limit %d bytes."
                             .formatted(entriesMax, entryBytes, gatheredBytesMax));
         }
     }

@@ -77,7 +77,7 @@ public record RingEntry(long term, long after, long through, long command, List<
             int version = Byte.toUnsignedInt(in.get());
             if (version > VERSION) {
                 throw new CodecException(
-                        "An entry of the ring has version %d, this release reads up to %d. Start the newer release."
+                        "A ring buffer entry has version %d, but this release supports up to version %d. Run the newer release."
                                 .formatted(version, VERSION),
                         null);
             }
@@ -90,7 +90,7 @@ public record RingEntry(long term, long after, long through, long command, List<
                 long number = in.getLong();
                 int length = in.getInt();
                 if (length < 0 || length > in.remaining()) {
-                    throw new CodecException("An entry of the ring is cut short.", null);
+                    throw new CodecException("A ring buffer entry is truncated.", null);
                 }
                 var turn = new byte[length];
                 in.get(turn);
@@ -98,7 +98,7 @@ public record RingEntry(long term, long after, long through, long command, List<
             }
             return new RingEntry(term, after, through, command, turns);
         } catch (BufferUnderflowException e) {
-            throw new CodecException("An entry of the ring is cut short.", e);
+            throw new CodecException("A ring buffer entry is truncated.", e);
         }
     }
 }

@@ -57,7 +57,7 @@ final class PluginClasses extends URLClassLoader {
             return findClass(name);
         } catch (ClassNotFoundException e) {
             throw new ClassNotFoundException(
-                    "Class '%s' is not in the zip of plugin '%s', and the host shows plugins only java.*, PF4J's Plugin, Extension and ExtensionPoint, io.moorage.api, io.moorage.workload and Jackson's core, annotation and databind. Put its jar into the zip's lib folder."
+                    "Class '%s' is not in the zip of plugin '%s'. The host only provides java.*, PF4J's Plugin, Extension and ExtensionPoint, io.moorage.api, io.moorage.workload and Jackson's core, annotation and databind. Add the missing jar to the zip's lib directory."
                             .formatted(name, plugin),
                     e);
         }

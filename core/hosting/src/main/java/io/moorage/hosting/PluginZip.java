@@ -46,7 +46,7 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
                     sha256(file),
                     "allocator".equals(properties.getProperty("plugin.kind", "").strip()));
         } catch (IllegalArgumentException e) {
-            throw new PluginRefusedException("The zip's plugin.id cannot be used: %s".formatted(e.getMessage()), e);
+            throw new PluginRefusedException("The zip's plugin.id is invalid: %s".formatted(e.getMessage()), e);
         }
     }
 
@@ -55,20 +55,20 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
             var entry = zip.getEntry(DESCRIPTOR);
             if (entry == null) {
                 throw new PluginRefusedException(
-                        "The zip has no plugin.properties at its top. It needs plugin.id and plugin.version there, classes in classes/ or jars in lib/.");
+                        "The zip has no plugin.properties at its root. A plugin needs that file, with plugin.id and plugin.version, and either classes in classes/ or jars in lib/.");
             }
             try (var in = zip.getInputStream(entry)) {
                 var bytes = in.readNBytes(DESCRIPTOR_BYTES_MAX + 1);
                 if (bytes.length > DESCRIPTOR_BYTES_MAX) {
                     throw new PluginRefusedException(
-                            "The zip's plugin.properties has more than %d bytes.".formatted(DESCRIPTOR_BYTES_MAX));
+                            "The zip's plugin.properties is larger than %d bytes.".formatted(DESCRIPTOR_BYTES_MAX));
                 }
                 var properties = new Properties();
                 properties.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
                 return properties;
             }
         } catch (ZipException e) {
-            throw new PluginRefusedException("The file is no readable zip: %s.".formatted(e.getMessage()), e);
+            throw new PluginRefusedException("The file is not a readable zip: %s.".formatted(e.getMessage()), e);
         } catch (IllegalArgumentException e) {
             throw new PluginRefusedException(
                     "The zip's plugin.properties cannot be read: %s.".formatted(e.getMessage()), e);
@@ -84,11 +84,11 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
                     || "*".equals(constraint)
                     || new DefaultVersionManager().checkVersionConstraint(SPI_VERSION, constraint);
         } catch (RuntimeException e) {
-            throw new PluginRefusedException("Its plugin.requires, '%s', is no version.".formatted(requires), e);
+            throw new PluginRefusedException("The plugin.requires value '%s' is not a valid version.".formatted(requires), e);
         }
         if (!fits) {
             throw new PluginRefusedException(
-                    "It requires version %s of the scheduler SPI, this master has %s. Use a version of the plugin for this one, or upgrade Moorage."
+                    "The plugin requires version %s of the scheduler SPI, but this master has %s. Use a compatible version of the plugin, or upgrade Moorage."
                             .formatted(requires, SPI_VERSION));
         }
     }
@@ -111,7 +111,7 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256.", e);
+            throw new IllegalStateException("This Java runtime does not support SHA-256.", e);
         }
     }
 }

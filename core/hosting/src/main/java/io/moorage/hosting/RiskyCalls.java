@@ -78,14 +78,14 @@ final class RiskyCalls {
         var bytes = in.readNBytes(CLASS_BYTES_MAX + 1);
         if (bytes.length > CLASS_BYTES_MAX) {
             throw new PluginRefusedException(
-                    "The class '%s' has more than the %d bytes that are allowed.".formatted(name, CLASS_BYTES_MAX));
+                    "Class '%s' exceeds the limit of %d bytes.".formatted(name, CLASS_BYTES_MAX));
         }
         try {
             var data = new DataInputStream(new ByteArrayInputStream(bytes));
             data.skipNBytes(8); // magic and version
             return new RiskyCalls(name, data, data.readUnsignedShort()).find();
         } catch (IOException e) {
-            throw new PluginRefusedException("'%s' is no class: %s.".formatted(name, e), e);
+            throw new PluginRefusedException("'%s' is not a valid class file: %s.".formatted(name, e), e);
         }
     }
 
@@ -130,7 +130,7 @@ final class RiskyCalls {
 
     private int index(int at) throws IOException {
         if (at < 1 || at >= texts.length) {
-            throw new IOException("entry %d of %d is asked for".formatted(at, texts.length));
+            throw new IOException("entry %d is out of range (size %d)".formatted(at, texts.length));
         }
         return at;
     }
@@ -138,7 +138,7 @@ final class RiskyCalls {
     private String text(int at) throws IOException {
         var text = texts[index(at)];
         if (text == null) {
-            throw new IOException("entry %d is no text".formatted(at));
+            throw new IOException("entry %d is not a string".formatted(at));
         }
         return text;
     }

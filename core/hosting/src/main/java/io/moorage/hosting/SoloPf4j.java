@@ -37,7 +37,7 @@ public final class SoloPf4j extends DefaultPluginManager implements AutoCloseabl
     public <T> Found<T> load(Predicate<PluginId> trusted, Class<T> type) throws IOException, PluginRefusedException {
         if (!Files.isRegularFile(folder.resolve("plugin.properties"))) {
             throw new PluginRefusedException(
-                    "The zip has no plugin.properties at its top. It needs plugin.id and plugin.version there, classes in classes/ or jars in lib/.");
+                    "The zip has no plugin.properties at its root. A plugin needs that file, with plugin.id and plugin.version, and either classes in classes/ or jars in lib/.");
         }
         var id = loadPlugin(folder);
         if (id == null) {
@@ -46,18 +46,18 @@ public final class SoloPf4j extends DefaultPluginManager implements AutoCloseabl
         var risky = trusted.test(new PluginId(id)) ? Optional.<String>empty() : RiskyCalls.in(folder);
         if (risky.isPresent()) {
             throw new PluginRefusedException(
-                    "%s, which ends the master's process or leaves it. Mend the plugin, or say that you trust it: --trust %s."
+                    "%s, which can terminate or escape the master's process. Fix the plugin, or allow it with --trust %s."
                             .formatted(risky.get(), id));
         }
         if (startPlugin(id) != PluginState.STARTED) {
             throw new PluginRefusedException(
-                    "Plugin '%s' did not start: it is %s, perhaps it requires another version of the host."
+                    "Plugin '%s' did not start (state: %s). It may require a different host version."
                             .formatted(id, getPlugin(id).getPluginState()));
         }
         var extensions = getExtensions(type, id);
         if (extensions.size() != 1) {
             throw new PluginRefusedException(
-                    "Plugin '%s' has %d extensions of %s that can be made, but must have one. Is it marked @Extension, and is META-INF/extensions.idx in the zip?"
+                    "Plugin '%s' has %d instantiable extensions of %s; expected exactly one. Check that the class is annotated with @Extension and that the zip contains META-INF/extensions.idx."
                             .formatted(id, extensions.size(), type.getSimpleName()));
         }
         return new Found<>(id, getPlugin(id).getDescriptor().getVersion(), extensions.getFirst());
@@ -97,7 +97,7 @@ public final class SoloPf4j extends DefaultPluginManager implements AutoCloseabl
                 }
             }
         } catch (MalformedURLException e) {
-            throw new IllegalStateException("A path is always a URL.", e);
+            throw new IllegalStateException("Cannot convert the path to a URL.", e);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -48,7 +48,7 @@ public final class ZipUnpacking {
     static void checkSize(Path zip) throws IOException, PluginRefusedException {
         if (Files.size(zip) > ZIP_BYTES_MAX) {
             throw new PluginRefusedException(
-                    "The zip has %d bytes, at most %d are allowed.".formatted(Files.size(zip), ZIP_BYTES_MAX));
+                    "The zip is too large: %d bytes (limit %d).".formatted(Files.size(zip), ZIP_BYTES_MAX));
         }
     }
 
@@ -66,16 +66,16 @@ public final class ZipUnpacking {
         try (var file = new ZipFile(zip.toFile())) {
             if (file.size() > ENTRIES_MAX) {
                 throw new PluginRefusedException(
-                        "The zip has %d entries, at most %d are allowed.".formatted(file.size(), ENTRIES_MAX));
+                        "The zip has %d entries (limit %d).".formatted(file.size(), ENTRIES_MAX));
             }
             var entries = file.entries();
             while (entries.hasMoreElements()) {
                 copy(file, entries.nextElement(), target);
             }
         } catch (FileAlreadyExistsException e) {
-            throw new PluginRefusedException("The zip has the file '%s' twice.".formatted(e.getFile()), e);
+            throw new PluginRefusedException("The zip contains '%s' twice.".formatted(e.getFile()), e);
         } catch (java.util.zip.ZipException e) {
-            throw new PluginRefusedException("The file is no readable zip: %s.".formatted(e.getMessage()), e);
+            throw new PluginRefusedException("The file is not a readable zip: %s.".formatted(e.getMessage()), e);
         }
     }
 
@@ -102,7 +102,7 @@ public final class ZipUnpacking {
             bytes += read;
             if (bytes > bytesMax) {
                 throw new PluginRefusedException(
-                        "The zip unpacks to more than the %d bytes that are allowed.".formatted(bytesMax));
+                        "The zip unpacks to more than the limit of %d bytes.".formatted(bytesMax));
             }
             out.write(buffer, 0, read);
         }
@@ -117,10 +117,10 @@ public final class ZipUnpacking {
                     return path;
                 }
             } catch (java.nio.file.InvalidPathException e) {
-                throw new PluginRefusedException("The zip has an entry whose name is no path.", e);
+                throw new PluginRefusedException("The zip contains an entry with an invalid path.", e);
             }
         }
-        throw new PluginRefusedException("The zip has the entry '%s', which would leave its folder.".formatted(name));
+        throw new PluginRefusedException("Zip entry '%s' points outside the target directory.".formatted(name));
     }
 
     public static void delete(Path folder) throws IOException {

@@ -50,7 +50,7 @@ final class DataDirectory implements AutoCloseable {
         try {
             if (!locked(channel)) {
                 throw new IOException(
-                        "Another master, process %s, uses '%s'. Stop it first, or give this one other data."
+                        "Another master (process %s) is using '%s'. Stop it first, or use a different data directory."
                                 .formatted(content(channel), dir));
             }
             channel.truncate(0);

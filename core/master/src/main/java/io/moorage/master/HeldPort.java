@@ -29,7 +29,7 @@ record HeldPort(int number, DatagramSocket holder) implements AutoCloseable {
                 // taken: the next one
             }
         }
-        throw new IOException("No port from %d on is free for the %s.".formatted(from, whom));
+        throw new IOException("Cannot find a free port at or above %d for the %s.".formatted(from, whom));
     }
 
     private static boolean free(InetSocketAddress address) {

@@ -173,14 +173,14 @@ public final class Master implements AutoCloseable {
         if (trust.isEmpty() && config.http().reachableByOthers()) {
             config.http().refuseUnlessInsecure();
             LOG.warn(
-                    "Listening on '{}' without asking anybody who they are: whoever reaches port {} can run anything here{}.",
+                    "Listening on '{}' without authentication: anyone who can reach port {} can run arbitrary commands{}.",
                     config.http().host(),
                     config.http().port(),
-                    config.http().names().isEmpty() ? ", by whatever name, unless --http-names says which" : "");
+                    config.http().names().isEmpty() ? ", using any hostname unless --http-names restricts them" : "");
         }
         if (trust.isEmpty() && config.group().isPresent() && config.identity().asksSomebody()) {
             LOG.warn(
-                    "Tokens of one master mean nothing to the others, and are void when another one leads. With --cluster-secret, the same at each, they hold everywhere.");
+                    "Tokens are only valid on the master that issued them and stop working after a failover. Start all masters with the same --cluster-secret to make tokens valid cluster-wide.");
         }
         var data = DataDirectory.open(config.dataDir());
         try {
@@ -397,7 +397,7 @@ public final class Master implements AutoCloseable {
         var cluster = loop.published()
                 .epoch()
                 .map(epoch -> epoch.clusterId().value())
-                .orElseThrow(() -> new IOException("The grid starts once this master leads."));
+                .orElseThrow(() -> new IOException("The grid starts when this master becomes the leader."));
         var member = HazelcastGrid.start(
                 new GridConfig(
                         "moorage-" + cluster,
@@ -468,7 +468,7 @@ public final class Master implements AutoCloseable {
 
     @Override
     public void close() {
-        close("The master was closed.");
+        close("The master was shut down.");
     }
 
     /** False if it was closed before. */
@@ -484,7 +484,7 @@ public final class Master implements AutoCloseable {
         try {
             vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("HTTP did not close cleanly.", e);
+            LOG.warn("The HTTP server did not shut down cleanly.", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -498,7 +498,7 @@ public final class Master implements AutoCloseable {
         try {
             data.close();
         } catch (IOException e) {
-            LOG.warn("The lock of '{}' stays until this process ends.", config.dataDir(), e);
+            LOG.warn("Cannot release the lock on '{}'; it will be held until this process exits.", config.dataDir(), e);
         }
         ready.completeExceptionally(new IOException(why));
         return true;

@@ -115,11 +115,11 @@ public record MasterConfig(
             for (var timeout : List.of(callbackTimeout, answerTimeout, commitTimeout)) {
                 if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofHours(1)) > 0) {
                     throw new IllegalArgumentException(
-                            "A timeout lies between 1 ms and an hour, but one is %s.".formatted(timeout));
+                            "Timeouts must be between 1 ms and 1 h; got %s.".formatted(timeout));
                 }
             }
             if (eventTurnsMax < 1 || eventChangesMax < 1) {
-                throw new IllegalArgumentException("At least one turn and one change are kept for streams of events.");
+                throw new IllegalArgumentException("The event stream buffer must hold at least one turn and one change.");
             }
         }
     }
@@ -127,7 +127,7 @@ public record MasterConfig(
     public MasterConfig {
         if (registryPort < 1 || registryPort > PORT_MAX || gridPort < 0 || gridPort > PORT_MAX) {
             throw new IllegalArgumentException(
-                    "Ports lie between 1 and %d (0 for the grid means none), but these are %d for the registry and %d for the grid."
+                    "Ports must be between 1 and %d (0 disables the grid); got %d for the registry and %d for the grid."
                             .formatted(PORT_MAX, registryPort, gridPort));
         }
     }

@@ -49,15 +49,15 @@ public record MasterGroup(List<Place> places, Place own) {
     public MasterGroup {
         places = List.copyOf(places);
         if (new HashSet<>(places).size() < places.size()) {
-            throw new IllegalArgumentException("A master stands twice among %s.".formatted(places));
+            throw new IllegalArgumentException("The list of masters contains a duplicate: %s.".formatted(places));
         }
         if (places.size() % 2 == 0 || places.size() > MASTERS_MAX || places.size() == 1) {
             throw new IllegalArgumentException(
-                    "A cluster has 3, 5 or 7 masters, but these are %d: %s. Each decision needs a majority, so one more than an odd number only makes another one that can fail."
+                    "A cluster must have 3, 5 or 7 masters; got %d: %s. Writes need a majority, so an even number adds no fault tolerance."
                             .formatted(places.size(), places));
         }
         if (!places.contains(own)) {
-            throw new IllegalArgumentException("Master %s is not among %s.".formatted(own, places));
+            throw new IllegalArgumentException("Master %s is not in the list of masters %s.".formatted(own, places));
         }
     }
 
@@ -75,7 +75,7 @@ public record MasterGroup(List<Place> places, Place own) {
         }
         if (here.size() != 1) {
             throw new IllegalArgumentException(
-                    "This master listens on %s:%d, and %s of the masters %s does. All are given the same list, each by the address and the port at which the others reach it."
+                    "This master listens on %s:%d, which matches %s of the masters %s. Give every master the same list, with the address and port at which the others can reach each one."
                             .formatted(http.host(), http.port(), here.isEmpty() ? "none" : "more than one", places));
         }
         return new MasterGroup(places, here.iterator().next());

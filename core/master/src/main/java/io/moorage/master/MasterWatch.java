@@ -38,7 +38,7 @@ final class MasterWatch {
     void look() {
         var now = otherLeader();
         if (!now.equals(leader)) {
-            now.ifPresent(other -> LOG.info("Master {} leads; this one stands by.", other));
+            now.ifPresent(other -> LOG.info("Master {} is the leader; this master is on standby.", other));
             leader = now;
         }
         registry.status()
@@ -50,14 +50,14 @@ final class MasterWatch {
         if (silence.compareTo(SILENCE_MAX) > 0) {
             if (silent.add(other)) {
                 LOG.warn(
-                        "Master {} has not answered for {} s. {} of {} must answer, or nothing is decided.",
+                        "Master {} has not responded for {} s. The cluster needs {} of {} masters for a quorum.",
                         other,
                         silence.toSeconds(),
                         group.quorum(),
                         group.places().size());
             }
         } else if (silent.remove(other)) {
-            LOG.info("Master {} answers again.", other);
+            LOG.info("Master {} is responding again.", other);
         }
     }
 

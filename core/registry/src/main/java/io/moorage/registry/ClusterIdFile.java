@@ -47,7 +47,7 @@ final class ClusterIdFile {
     private ClusterId agreeing(ClusterId stored, Optional<ClusterId> configured) throws IOException {
         if (configured.isPresent() && !configured.get().equals(stored)) {
             throw new IOException(
-                    "This master is configured for cluster '%s', but '%s' says that its registry belongs to cluster '%s'. Correct the configuration, or give the master an empty directory."
+                    "This master is configured for cluster '%s', but according to '%s' its registry belongs to cluster '%s'. Correct the configuration, or use an empty data directory."
                             .formatted(configured.get().value(), file, stored.value()));
         }
         return stored;
@@ -80,7 +80,7 @@ final class ClusterIdFile {
 
     private IOException damaged() {
         return new IOException(
-                "'%s' is damaged: it should hold '%s %d' and a UUID. Write the id of the cluster there; it is the name of the directory beside it."
+                "'%s' is corrupt: expected '%s %d' and a UUID. Write the cluster ID to the file; the ID is the name of the directory next to it."
                         .formatted(file, TITLE, VERSION));
     }
 
@@ -89,7 +89,7 @@ final class ClusterIdFile {
             var log = children.filter(Files::isDirectory).findFirst();
             if (log.isPresent()) {
                 throw new IOException(
-                        "'%s' is missing, but '%s' is there. Restore the file, or move the directory away to start an empty registry."
+                        "'%s' is missing, but '%s' exists. Restore the file, or move the directory away to start with an empty registry."
                                 .formatted(file, log.get()));
             }
         }

@@ -31,7 +31,7 @@ record CommandEnvelope(CommandId id, byte[] command) {
         }
         if (version < 1 || bytes.remaining() < HEADER_BYTES - 1) {
             throw new UnreadableCommandException(
-                    "The registry's entry at index %d is no command of Moorage (%d bytes, version %d). Something else wrote to this registry; restore it from a backup."
+                    "The registry entry at index %d is not a Moorage command (%d bytes, version %d). Another program wrote to this registry; restore it from a backup."
                             .formatted(index, bytes.remaining(), version));
         }
         var id = new CommandId(bytes.getLong(), bytes.getLong());

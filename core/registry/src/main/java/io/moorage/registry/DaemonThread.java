@@ -51,7 +51,7 @@ final class DaemonThread implements Executor {
             return future.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw (IOException) new InterruptedIOException("Interrupted while the registry started.").initCause(e);
+            throw (IOException) new InterruptedIOException("Interrupted while starting the registry.").initCause(e);
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getCause()), e.getCause());
         }

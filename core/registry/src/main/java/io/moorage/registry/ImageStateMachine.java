@@ -121,7 +121,7 @@ final class ImageStateMachine extends BaseStateMachine {
             events.logged(
                     CommandEnvelope.decode(-1, data.asReadOnlyByteBuffer()).id());
         } catch (UnreadableCommandException e) {
-            throw new IllegalStateException("The writer sent what it cannot read.", e);
+            throw new IllegalStateException("The registry writer sent an unreadable command.", e);
         }
         return transaction;
     }
@@ -130,7 +130,7 @@ final class ImageStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         if (broken) {
-            return CompletableFuture.failedFuture(new IllegalStateException("The image is broken."));
+            return CompletableFuture.failedFuture(new IllegalStateException("The registry's in-memory state is invalid."));
         }
         try {
             var result = apply(
@@ -144,7 +144,7 @@ final class ImageStateMachine extends BaseStateMachine {
             return breakOff(e.sentence(), e);
         } catch (RuntimeException | Error e) {
             return breakOff(
-                    "The registry's command at index %d could not be applied: %s. This is a bug; the log itself is intact."
+                    "Cannot apply the registry command at index %d: %s. This is a bug; the log itself is intact."
                             .formatted(entry.getIndex(), e),
                     e);
         }
@@ -190,7 +190,7 @@ final class ImageStateMachine extends BaseStateMachine {
         } catch (IOException e) {
             broken = true;
             events.broken(
-                    "The registry's snapshot at index %d could not be written: %s. Check the disk's space and health, then start the master again; nothing is lost."
+                    "Cannot write the registry snapshot at index %d: %s. Check disk space and health, then restart the master. No data was lost."
                             .formatted(applied.getIndex(), e.getMessage()),
                     e);
             return RaftLog.INVALID_LOG_INDEX;
@@ -228,7 +228,7 @@ final class ImageStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         events.broken(
-                "The registry's log could not be written: %s. Check the disk's space and health, then start the master again; what was acknowledged is not lost."
+                "Cannot write the registry log: %s. Check disk space and health, then restart the master. No acknowledged writes were lost."
                         .formatted(cause.getMessage()),
                 cause);
     }

@@ -27,7 +27,7 @@ final class LogScan {
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
     private static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
     private static final String REMEDY =
-            "Restore the registry's directory from a backup, or empty it on this master if others of the group are healthy.";
+            "Restore the registry directory from a backup, or empty it on this master if the other masters are healthy.";
     private static final int CRC_BYTES = Integer.BYTES;
     private static final int TERM_TAG = 1 << 3;
     private static final int INDEX_TAG = 2 << 3;
@@ -52,7 +52,7 @@ final class LogScan {
         for (var segment : segments(dir)) {
             if (segment.start() > missing) {
                 throw new IOException(
-                        "A segment is missing in '%s': the entries from %d to %d should stand before '%s'. Nothing was changed. %s"
+                        "A segment is missing in '%s': expected entries %d to %d before '%s'. Nothing was changed. %s"
                                 .formatted(dir, missing, segment.start() - 1, segment.file(), REMEDY));
             }
             long next = segment.closed() ? verifyClosed(segment) : verifyOpen(segment);
@@ -113,13 +113,13 @@ final class LogScan {
 
     private void verifyClosed(long endIndex) throws IOException {
         if (!readHeader()) {
-            throw damaged("its header is not that of a log");
+            throw damaged("invalid log header");
         }
         while (readFrame()) {
             // Frame after frame.
         }
         if (nextIndex != endIndex + 1) {
-            throw damaged("entry %d at byte %d cannot be read, and entries up to %d should be there"
+            throw damaged("entry %d at byte %d cannot be read, but the segment should contain entries up to %d"
                     .formatted(nextIndex, bytes.position(), endIndex));
         }
     }
@@ -129,14 +129,14 @@ final class LogScan {
             if (isZeroFrom(bytes.position())) {
                 return;
             }
-            throw damaged("its header is not that of a log");
+            throw damaged("invalid log header");
         }
         while (readFrame()) {
             // Frame after frame.
         }
         var legible = legibleAfter(bytes.position());
         if (legible.isPresent()) {
-            throw damaged("entry %d at byte %d cannot be read, but an entry after it can, at byte %d"
+            throw damaged("entry %d at byte %d cannot be read, but a valid entry follows at byte %d"
                     .formatted(nextIndex, bytes.position(), legible.getAsLong()));
         }
     }
@@ -226,6 +226,6 @@ final class LogScan {
     }
 
     private IOException damaged(String what) {
-        return new IOException("'%s' is damaged: %s. Nothing was changed. %s".formatted(file, what, REMEDY));
+        return new IOException("'%s' is corrupt: %s. Nothing was changed. %s".formatted(file, what, REMEDY));
     }
 }

@@ -61,7 +61,7 @@ final class RaftGroupOnDisk {
             entry = LogEntryProto.parseFrom(in);
         } catch (IOException e) {
             throw new IOException(
-                    "'%s' is damaged (%s). Restore the registry's directory from a backup, or empty it on this master if others of the group are healthy."
+                    "'%s' is corrupt (%s). Restore the registry directory from a backup, or empty it on this master if the other masters are healthy."
                             .formatted(file, e.getMessage()),
                     null);
         }
@@ -73,7 +73,7 @@ final class RaftGroupOnDisk {
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!onDisk.isEmpty() && !onDisk.equals(configured)) {
             throw new IOException(
-                    "This master is configured with the members %s, but '%s' says that its registry has the members %s. Configure those; members are changed while the group runs."
+                    "This master is configured with members %s, but according to '%s' its registry has members %s. Configure the stored members; membership cannot be changed at startup."
                             .formatted(configured, file, onDisk));
         }
     }

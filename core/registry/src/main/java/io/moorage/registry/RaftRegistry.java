@@ -104,7 +104,7 @@ public final class RaftRegistry implements Registry {
     @Override
     public void start(CommittedImage image, RegistryListener listener) throws IOException {
         if (!started.compareAndSet(false, true)) {
-            throw new IllegalStateException("This registry was started before; make a new one.");
+            throw new IllegalStateException("This registry was already started; create a new instance.");
         }
         try {
             Files.createDirectories(config.dir());
@@ -145,12 +145,12 @@ public final class RaftRegistry implements Registry {
     @Override
     public void append(Epoch epoch, byte[] command, AppendCallback callback) {
         if (command.length > COMMAND_BYTES_MAX) {
-            throw new IllegalArgumentException("A command may have at most %d bytes, but this one has %d."
+            throw new IllegalArgumentException("A command must be at most %d bytes; got %d."
                     .formatted(COMMAND_BYTES_MAX, command.length));
         }
         var now = running();
         if (!epoch.clusterId().equals(now.clusterId())) {
-            throw new IllegalArgumentException("A command of cluster '%s' was given to the registry of cluster '%s'."
+            throw new IllegalArgumentException("A command for cluster '%s' was sent to the registry of cluster '%s'."
                     .formatted(epoch.clusterId().value(), now.clusterId().value()));
         }
         var flight = new Flight(new CommandId(epoch.term(), commands.incrementAndGet()), callback);
@@ -190,7 +190,7 @@ public final class RaftRegistry implements Registry {
                             .getContent()
                             .equals(reply.getMessage().getContent())
                     ? new AppendResult.NotLeader(
-                            "A newer term than %d had begun; the command changed nothing.".formatted(flight.id.term()))
+                            "Term %d was superseded; the command had no effect.".formatted(flight.id.term()))
                     : new AppendResult.Committed(reply.getLogIndex());
         }
         var reason = String.valueOf(reply == null ? error : reply.getException());
@@ -266,7 +266,7 @@ public final class RaftRegistry implements Registry {
         try {
             now.server().close();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("The Raft server did not close cleanly; its log is as after a crash.", e);
+            LOG.warn("The Raft server did not shut down cleanly; its log will need crash recovery.", e);
         }
         giveUpFlight(now, "The registry was closed.");
         now.voice().notLeading();
@@ -280,7 +280,7 @@ public final class RaftRegistry implements Registry {
                 held.close();
             }
         } catch (IOException e) {
-            LOG.warn("The lock of '{}' stays until this process ends.", config.dir(), e);
+            LOG.warn("Cannot release the lock on '{}'; it will be held until this process exits.", config.dir(), e);
         }
     }
 
@@ -299,7 +299,7 @@ public final class RaftRegistry implements Registry {
         now.voice().say(said::countDown);
         try {
             if (!said.await(LAST_WORDS_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("A listener of the registry blocks, which it must not.");
+                LOG.warn("A registry listener is blocking; this is a bug.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -348,11 +348,11 @@ public final class RaftRegistry implements Registry {
                                 SNAPSHOT_TIMEOUT_MILLIS))
                         .whenComplete((reply, error) -> {
                             if (error != null) {
-                                LOG.warn("The registry could not take a snapshot now.", error);
+                                LOG.warn("Cannot take a registry snapshot.", error);
                             }
                         });
             } catch (RuntimeException e) {
-                LOG.warn("The registry could not take a snapshot now.", e);
+                LOG.warn("Cannot take a registry snapshot.", e);
             }
         }
 
@@ -368,9 +368,9 @@ public final class RaftRegistry implements Registry {
         public void serverClosed() {
             if (!closing.get()) {
                 broken(
-                        "The registry's Raft server in '%s' closed itself: after a pause of a minute or more, or an error that its log tells. Start the master again."
+                        "The registry's Raft server in '%s' shut down unexpectedly, after either a pause of at least a minute or an error (see the log). Restart the master."
                                 .formatted(config.dir()),
-                        new IllegalStateException("The Raft server closed itself."));
+                        new IllegalStateException("The Raft server shut down unexpectedly."));
             }
         }
     }

@@ -44,12 +44,12 @@ public record RegistryConfig(
         public Member {
             if (name.isBlank() || host.isBlank()) {
                 throw new IllegalArgumentException(
-                        "A master needs a name and a host, but this one has name '%s' and host '%s'."
+                        "A master needs a name and a host; got name '%s' and host '%s'."
                                 .formatted(name, host));
             }
             if (port < 1 || port > 65_535) {
                 throw new IllegalArgumentException(
-                        "The registry port of master '%s' must be from 1 to 65535, but is %d.".formatted(name, port));
+                        "The registry port of master '%s' must be between 1 and 65535; got %d.".formatted(name, port));
             }
         }
     }
@@ -68,12 +68,12 @@ public record RegistryConfig(
         }
         if (members.size() > 1 && clusterId.isEmpty()) {
             throw new IllegalArgumentException(
-                    "A registry of %d masters needs the cluster id in its configuration: each would make its own."
+                    "A registry with %d masters needs a configured cluster ID; otherwise each master would generate its own."
                             .formatted(members.size()));
         }
         if (snapshotEntries < 1 || snapshotBytes < 1) {
             throw new IllegalArgumentException(
-                    "Snapshots need thresholds of at least 1, but these are %d entries and %d bytes."
+                    "Snapshot thresholds must be at least 1; got %d for entries and %d for bytes."
                             .formatted(snapshotEntries, snapshotBytes));
         }
     }

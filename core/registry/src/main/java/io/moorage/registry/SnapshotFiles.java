@@ -110,7 +110,7 @@ final class SnapshotFiles {
 
     private static IOException damaged(Path file) {
         return new IOException(
-                "Snapshot '%s' is damaged: its bytes do not match '%s.md5'. Restore the registry's directory from a backup, or empty it on this master if others of the group are healthy."
+                "Snapshot '%s' is corrupt: its checksum does not match '%s.md5'. Restore the registry directory from a backup, or empty it on this master if the other masters are healthy."
                         .formatted(file, file.getFileName()));
     }
 

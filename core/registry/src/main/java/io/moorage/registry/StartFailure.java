@@ -21,11 +21,11 @@ final class StartFailure {
     private static String sentence(RegistryConfig config, Throwable root) {
         var message = String.valueOf(root.getMessage());
         if (root instanceof BindException || message.contains("Address already in use")) {
-            return "Port %d of '%s' is taken. Stop the process that listens there, or configure another port."
+            return "Port %d of '%s' is already in use. Stop the process that is using it, or configure another port."
                     .formatted(config.self().port(), config.bindHost());
         }
         if (root instanceof FileSystemException) {
-            return "The file system refused: %s. Check that the directory is writable and the disk has space."
+            return "File system error: %s. Check that the directory is writable and the disk has space."
                     .formatted(root);
         }
         return message.endsWith(".")

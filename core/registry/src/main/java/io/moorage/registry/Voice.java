@@ -95,7 +95,7 @@ final class Voice {
             try {
                 words.run();
             } catch (RuntimeException | Error e) {
-                LOG.error("A listener of the registry threw, which it must not.", e);
+                LOG.error("A registry listener threw an exception; this is a bug.", e);
             }
         });
     }

@@ -25,6 +25,6 @@ public final class AnyCertificate extends CertificateCheck {
 
     @Override
     void checkServer(X509Certificate... chain) throws CertificateException {
-        throw new CertificateException("This is for servers alone: a client that took any server would trust anybody.");
+        throw new CertificateException("This trust manager is for servers only: a client must verify the server's certificate.");
     }
 }

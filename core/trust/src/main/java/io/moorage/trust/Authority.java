@@ -83,7 +83,7 @@ public final class Authority {
                     new ECPrivateKeyParameters(scalar, domain),
                     SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new ECPublicKeyParameters(point, domain)));
         } catch (IOException e) {
-            throw new IllegalStateException("A public key cannot be written down.", e);
+            throw new IllegalStateException("Cannot encode the public key.", e);
         }
     }
 
@@ -136,7 +136,7 @@ public final class Authority {
             return Certificates.decode(
                     builder.build(new RepeatableSigner().build(key)).getEncoded());
         } catch (IOException | OperatorCreationException e) {
-            throw new IllegalStateException("A certificate cannot be written down.", e);
+            throw new IllegalStateException("Cannot encode the certificate.", e);
         }
     }
 

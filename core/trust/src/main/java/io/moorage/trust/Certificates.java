@@ -25,7 +25,7 @@ public final class Certificates {
         try {
             return pem("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateException e) {
-            throw new IllegalStateException("A certificate that was read cannot be written.", e);
+            throw new IllegalStateException("Cannot encode the certificate.", e);
         }
     }
 
@@ -48,7 +48,7 @@ public final class Certificates {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(content));
         } catch (CertificateException e) {
-            throw new IllegalArgumentException("What should be a certificate is none.", e);
+            throw new IllegalArgumentException("Cannot parse the certificate.", e);
         }
     }
 
@@ -59,7 +59,7 @@ public final class Certificates {
             return HexFormat.of()
                     .formatHex(digest.digest(certificate.getPublicKey().getEncoded()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256, and this one has not.", e);
+            throw new IllegalStateException("This Java runtime does not support SHA-256.", e);
         }
     }
 

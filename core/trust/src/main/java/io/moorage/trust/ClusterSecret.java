@@ -40,7 +40,7 @@ public final class ClusterSecret {
             OwnedFile.create(file, text);
         } catch (FileAlreadyExistsException e) {
             throw new IOException(
-                    "'%s' is there already, and a cluster that loses its secret locks out its own masters and agents. Use it, or name another file."
+                    "'%s' already exists, and replacing a cluster secret would lock out the cluster's masters and agents. Use the existing secret, or specify another file."
                             .formatted(file),
                     e);
         }
@@ -55,11 +55,11 @@ public final class ClusterSecret {
     public static ClusterSecret read(Path file) throws IOException {
         try {
             OwnedFile.verify(
-                    file, "The cluster secret", "If somebody may have read it, make a new one: it opens every host.");
+                    file, "The cluster secret", "If someone else may have read it, create a new secret: it grants access to every host.");
             return parse(file, text(file));
         } catch (NoSuchFileException e) {
             throw new IOException(
-                    "There is no cluster secret '%s'. Copy it from a master of the cluster, or make one for a new cluster with 'moor cluster init'."
+                    "Cluster secret '%s' not found. Copy it from one of the cluster's masters, or create one for a new cluster with 'moor cluster init'."
                             .formatted(file),
                     e);
         }
@@ -84,7 +84,7 @@ public final class ClusterSecret {
             }
         }
         throw new IOException(
-                "'%s' is no cluster secret that this version knows: it is cut short, something else, or of a newer version. Copy it again from a master of the cluster."
+                "'%s' is not a valid cluster secret: the file is truncated, has the wrong format or was written by a newer version. Copy it again from one of the cluster's masters."
                         .formatted(file));
     }
 

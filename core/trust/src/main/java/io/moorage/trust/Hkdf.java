@@ -25,7 +25,7 @@ final class Hkdf {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(message);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has HmacSHA256, and this one has not.", e);
+            throw new IllegalStateException("This Java runtime does not support HmacSHA256.", e);
         }
     }
 }

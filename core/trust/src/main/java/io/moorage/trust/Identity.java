@@ -34,7 +34,7 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has the curve P-256, and this one has not.", e);
+            throw new IllegalStateException("This Java runtime does not support the P-256 curve.", e);
         }
     }
 
@@ -45,7 +45,7 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
      */
     public Peer peer() {
         return Certificates.peer(certificate)
-                .orElseThrow(() -> new IllegalStateException("The certificate names nobody."));
+                .orElseThrow(() -> new IllegalStateException("The certificate does not identify a peer."));
     }
 
     /** Whether clients that know nothing of roles take it for that address. */
@@ -69,7 +69,7 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
      * @throws IOException with a sentence if it is none, or if others may read it
      */
     public static Identity read(Path file) throws IOException {
-        OwnedFile.verify(file, "The identity of an agent", "If somebody may have read it, mark the agent gone.");
+        OwnedFile.verify(file, "The agent identity", "If someone else may have read it, mark the agent gone.");
         PrivateKey key = null;
         var certificates = new ArrayList<X509Certificate>();
         var blocks = BLOCK.matcher(Files.readString(file));
@@ -87,7 +87,7 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
         }
         if (key == null || certificates.size() != 2) {
             throw new IOException(
-                    "'%s' holds no identity: it should be a key and two certificates. Join the cluster again: 'moor agent join TOKEN'."
+                    "'%s' is not a valid identity file: expected a key and two certificates. Rejoin the cluster with 'moor agent join TOKEN'."
                             .formatted(file));
         }
         return new Identity(key, certificates.get(0), certificates.get(1));

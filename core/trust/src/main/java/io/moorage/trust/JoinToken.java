@@ -75,7 +75,7 @@ public record JoinToken(String id, Instant expires, int uses, String fingerprint
             // Said below, without a cause that would quote it.
         }
         throw new IllegalArgumentException(
-                "This is no token to join with, or not all of it: one begins with '%s.' and has three parts. 'moor cluster token' on a master's host prints one."
+                "The join token is invalid or incomplete: it must start with '%s.' and have three parts. Run 'moor cluster token' on a master's host to get one."
                         .formatted(VERSION_1));
     }
 
@@ -91,13 +91,13 @@ public record JoinToken(String id, Instant expires, int uses, String fingerprint
         var shown = parts[2].getBytes(StandardCharsets.US_ASCII);
         if (!MessageDigest.isEqual(shown, encoded(proof(secret, parts[1])).getBytes(StandardCharsets.US_ASCII))) {
             return new Checked(
-                    Optional.empty(), "The token is not of this cluster. Ask for one on a host of its masters.");
+                    Optional.empty(), "The token was not issued by this cluster. Create one on a master's host.");
         }
         return now.isBefore(token.expires())
                 ? new Checked(Optional.of(token), "")
                 : new Checked(
                         Optional.empty(),
-                        "The token expired at %s. Make another: 'moor cluster token'.".formatted(token.expires()));
+                        "The token expired at %s. Create a new one with 'moor cluster token'.".formatted(token.expires()));
     }
 
     /** A token, or why it is not taken. */

@@ -29,7 +29,7 @@ public final class KnownAuthorities extends CertificateCheck {
             context.init(null, new TrustManager[] {this}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime speaks TLS 1.3, and this one does not.", e);
+            throw new IllegalStateException("This Java runtime does not support TLS 1.3.", e);
         }
     }
 
@@ -40,7 +40,7 @@ public final class KnownAuthorities extends CertificateCheck {
 
     @Override
     void checkClient(X509Certificate... chain) throws CertificateException {
-        throw new CertificateException("This is for clients alone.");
+        throw new CertificateException("This trust manager is for clients only.");
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class KnownAuthorities extends CertificateCheck {
         var authority = chain[chain.length - 1];
         if (!fingerprints.contains(Certificates.fingerprint(authority))) {
             throw new CertificateException(
-                    "What answers shows the authority %s, which is not trusted here. 'moor cluster authority' on a master's host prints the right one."
+                    "The server presented certificate authority %s, which is not trusted. Run 'moor cluster authority' on a master's host to get the correct one."
                             .formatted(Certificates.fingerprint(authority)));
         }
         new TrustedPeers(authority, Set.of(PeerRole.MASTER), clock).verify(chain);

@@ -45,7 +45,7 @@ final class OwnedFile {
         forbidden.removeAll(OWNER_ALONE);
         forbidden.remove(PosixFilePermission.OWNER_EXECUTE);
         if (!forbidden.isEmpty()) {
-            throw new IOException("%s in '%s' is open to others than its owner (%s). Run 'chmod 600 %s'. %s"
+            throw new IOException("%s in '%s' is accessible to other users (%s). Run 'chmod 600 %s'. %s"
                     .formatted(what, file, PosixFilePermissions.toString(permissions), file, remedy));
         }
     }

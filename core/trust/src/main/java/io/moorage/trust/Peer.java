@@ -17,7 +17,7 @@ public record Peer(PeerRole role, String name) {
     public Peer {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "'%s' cannot stand in a certificate; letters, digits, '.', '_' and '-' can, 100 at most."
+                    "'%s' is not a valid certificate name: use at most 100 letters, digits, '.', '_' and '-'."
                             .formatted(name));
         }
     }

@@ -31,20 +31,20 @@ public final class TrustedPeers extends CertificateCheck {
     public Peer verify(Certificate... chain) throws CertificateException {
         if (chain.length == 0 || !(chain[0] instanceof X509Certificate certificate)) {
             throw new CertificateException(
-                    "No certificate was shown, and one of this cluster is needed. 'moor agent join TOKEN' gets one; 'moor cluster token' on a master's host prints the token.");
+                    "No certificate was presented, but one issued by this cluster is required. Run 'moor cluster token' on a master's host, then 'moor agent join TOKEN'.");
         }
         try {
             certificate.verify(authority.getPublicKey());
         } catch (GeneralSecurityException e) {
             throw new CertificateException(
-                    "The certificate is from another cluster, or from nobody's authority: it was issued by '%s'. Join this cluster with a token of its own masters."
+                    "The certificate is from another cluster or an unknown authority: it was issued by '%s'. Join this cluster with a token from one of its masters."
                             .formatted(printable(
                                     certificate.getIssuerX500Principal().getName())),
                     e);
         }
         var peer = Certificates.peer(certificate)
                 .orElseThrow(() -> new CertificateException(
-                        "The certificate names no role that this version knows. Upgrade the older side."));
+                        "The certificate has no role that this version recognizes. Upgrade the older side."));
         var now = clock.instant();
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
             throw new CertificateException(
@@ -53,11 +53,11 @@ public final class TrustedPeers extends CertificateCheck {
         }
         if (now.isBefore(certificate.getNotBefore().toInstant())) {
             throw new CertificateException(
-                    "The certificate of %s is good from %s on, and here it is %s. Set the clocks of both hosts."
+                    "The certificate of %s is not valid until %s, and the local time is %s. Synchronize the clocks of both hosts."
                             .formatted(peer, certificate.getNotBefore().toInstant(), now));
         }
         if (!roles.contains(peer.role())) {
-            throw new CertificateException("The certificate is that of %s, which may not act as %s."
+            throw new CertificateException("The certificate belongs to %s, which is not allowed to act as %s."
                     .formatted(
                             peer,
                             String.join(

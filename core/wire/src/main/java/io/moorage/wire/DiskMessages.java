@@ -28,7 +28,7 @@ final class DiskMessages {
     private static Disk.Source source(Message source) {
         var type = source.text("type").orElseThrow();
         if (type.equals("UNKNOWN")) {
-            throw new IllegalArgumentException("A disk is of type PATH, MOUNT, BLOCK or RAW, but this one is UNKNOWN.");
+            throw new IllegalArgumentException("The disk type must be PATH, MOUNT, BLOCK or RAW; got UNKNOWN.");
         }
         var root = source.message("path")
                 .flatMap(path -> path.text("root"))

@@ -44,7 +44,7 @@ record Field(
                     return rule;
                 }
             }
-            throw new IllegalArgumentException("There is no rule '%s' for fields.".formatted(sign));
+            throw new IllegalArgumentException("Unknown field rule '%s'.".formatted(sign));
         }
     }
 

@@ -227,7 +227,7 @@ final class JsonDecoder {
 
         private WireException notParsed(Field field) {
             return refusal(
-                    "Failed to parse field '%s': it cannot be '%s'".formatted(field.name(), abbreviated(text())));
+                    "Failed to parse field '%s': invalid value '%s'".formatted(field.name(), abbreviated(text())));
         }
 
         private WireException unexpected(Field field, JsonToken token) {

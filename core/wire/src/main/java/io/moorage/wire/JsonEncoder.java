@@ -78,7 +78,7 @@ final class JsonEncoder {
             case Double number -> json.writeString(number.toString());
             case Long number when type == ScalarType.UINT64 -> json.writeNumber(Long.toUnsignedString(number));
             case Long number -> json.writeNumber(number);
-            default -> throw new IllegalStateException("No message holds %s.".formatted(value));
+            default -> throw new IllegalStateException("Unsupported message value %s.".formatted(value));
         }
     }
 }

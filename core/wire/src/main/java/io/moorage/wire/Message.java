@@ -164,7 +164,7 @@ public final class Message {
             }
             case Map<?, ?> entries ->
                 entries.forEach((key, entry) -> missingBelow(path + "[" + key + "]", entry, paths));
-            default -> throw new IllegalStateException("'%s' holds no message.".formatted(path));
+            default -> throw new IllegalStateException("'%s' is not a message field.".formatted(path));
         }
     }
 

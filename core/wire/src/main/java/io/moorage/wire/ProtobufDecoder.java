@@ -71,7 +71,7 @@ final class ProtobufDecoder {
         /** The end of a group that never began is not skipped. */
         private void skip(int tag) throws IOException {
             if (!in.skipField(tag)) {
-                throw new InvalidProtocolBufferException("A group ends that did not begin.");
+                throw new InvalidProtocolBufferException("Found an end-group tag without a matching start.");
             }
         }
 

@@ -68,11 +68,11 @@ public final class RecordIo {
         }
         if (next < '0' || next > '9' || ++digits > DIGITS_MAX) {
             throw new WireException(
-                    "A record begins with its length in decimal digits, more than zero, and a line feed.");
+                    "A record must start with its length as a positive decimal number, followed by a line feed.");
         }
         length = length * 10 + next - '0';
         if (length > recordBytesMax) {
-            throw new WireException("A record has at most %d bytes.".formatted(recordBytesMax));
+            throw new WireException("A record must be at most %d bytes.".formatted(recordBytesMax));
         }
     }
 

@@ -80,7 +80,7 @@ public final class ResourceMessages {
         var stack = message.messages("reservations");
         if (!stack.isEmpty() && (message.has("role") || message.has("reservation"))) {
             throw new IllegalArgumentException(
-                    "Resource '%s' says both 'reservations' and 'role' or 'reservation'. Give one form."
+                    "Resource '%s' sets both 'reservations' and 'role' or 'reservation'. Use only one format."
                             .formatted(name));
         }
         if (!stack.isEmpty()) {
@@ -165,7 +165,7 @@ public final class ResourceMessages {
         var reservations = resource.kind().reservations();
         if (reservations.size() > 1) {
             throw new IllegalArgumentException(
-                    "Resource '%s' is reserved %d times over, which only the refined form can say."
+                    "Resource '%s' has %d nested reservations, which requires the reservation refinement format."
                             .formatted(resource, reservations.size()));
         }
         var reservation = resource.kind().reservation();

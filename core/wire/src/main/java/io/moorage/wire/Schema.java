@@ -34,7 +34,7 @@ public final class Schema {
     private static String resource(String file) {
         try (var in = Schema.class.getResourceAsStream(file)) {
             if (in == null) {
-                throw new IllegalStateException("There is no '%s' beside the classes.".formatted(file));
+                throw new IllegalStateException("'%s' is not on the classpath.".formatted(file));
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -65,7 +65,7 @@ public final class Schema {
         var type = switch (words.get(0)) {
             case "message" -> new MessageSchema(name);
             case "enum" -> new EnumSchema(name);
-            default -> throw new IllegalArgumentException("The schema has %s.".formatted(words));
+            default -> throw new IllegalArgumentException("Unexpected schema entry %s.".formatted(words));
         };
         if (types.put(name, type) != null) {
             throw new IllegalArgumentException("The schema has '%s' twice.".formatted(name));
@@ -119,7 +119,7 @@ public final class Schema {
         }
         var type = types.get(name);
         if (type == null) {
-            throw new IllegalArgumentException("The schema names '%s', which it does not have.".formatted(name));
+            throw new IllegalArgumentException("The schema refers to undefined type '%s'.".formatted(name));
         }
         return type;
     }
@@ -134,7 +134,7 @@ public final class Schema {
                 }
                 : text;
         if (!type.accepts(value)) {
-            throw new IllegalArgumentException("'%s' is no default of type '%s'.".formatted(text, type.typeName()));
+            throw new IllegalArgumentException("'%s' is not a valid default for type '%s'.".formatted(text, type.typeName()));
         }
         return value;
     }

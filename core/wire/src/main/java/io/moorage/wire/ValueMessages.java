@@ -30,10 +30,10 @@ final class ValueMessages {
             case "SET" -> message.message("set").map(set -> (Value) new Items(new TreeSet<>(set.texts("item"))));
             default ->
                 throw new IllegalArgumentException(
-                        "Resource '%s' is of type %s; resources are SCALAR, RANGES or SET.".formatted(name, type));
+                        "Resource '%s' has type %s; expected SCALAR, RANGES or SET.".formatted(name, type));
         };
         return value.orElseThrow(() -> new IllegalArgumentException(
-                "Resource '%s' is of type %s, but says no such value.".formatted(name, type)));
+                "Resource '%s' has type %s but no value of that type.".formatted(name, type)));
     }
 
     private static Ranges ranges(Message ranges) {

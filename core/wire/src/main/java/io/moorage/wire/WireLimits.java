@@ -14,27 +14,27 @@ public record WireLimits(int bytesMax, int depthMax, int valuesMax) {
 
     public WireLimits {
         if (bytesMax < 1 || depthMax < 1 || valuesMax < 1) {
-            throw new IllegalArgumentException("Limits are positive, but these are %d bytes, %d deep, %d values."
+            throw new IllegalArgumentException("Limits must be positive; got size %d, depth %d and value count %d."
                     .formatted(bytesMax, depthMax, valuesMax));
         }
     }
 
     void requireBytes(int length) throws WireException {
         if (length > bytesMax) {
-            throw new WireException("A message has at most %d bytes, but this one has %d. Send it in parts."
+            throw new WireException("A message must be at most %d bytes; got %d. Split it into smaller messages."
                     .formatted(bytesMax, length));
         }
     }
 
     void requireDepth(int depth) throws WireException {
         if (depth > depthMax) {
-            throw new WireException("Messages lie in each other at most %d deep.".formatted(depthMax));
+            throw new WireException("Messages can be nested at most %d deep.".formatted(depthMax));
         }
     }
 
     void requireValues(int values) throws WireException {
         if (values > valuesMax) {
-            throw new WireException("A message has at most %d values. Send it in parts.".formatted(valuesMax));
+            throw new WireException("A message can contain at most %d values. Split it into smaller messages.".formatted(valuesMax));
         }
     }
 }

@@ -192,7 +192,7 @@ final class ShareTree {
     private SortedNodes order(int role) {
         var order = orders[role];
         if (order == null) {
-            throw new IllegalStateException("Node %d is no role.".formatted(role));
+            throw new IllegalStateException("Node %d is not a role.".formatted(role));
         }
         return order;
     }

@@ -121,7 +121,7 @@ public final class SnapshotDrf implements SnapshotAllocator {
 
         @Override
         public String reason(AgentInfo agent) {
-            return "it is barred";
+            return "the agent is excluded";
         }
 
         @Override

@@ -76,7 +76,7 @@ final class SortedNodes {
 
     private int found(int place, int node) {
         if (place == size || get(place) != node) {
-            throw new IllegalStateException("Node %d is not where its share says.".formatted(node));
+            throw new IllegalStateException("Node %d is not sorted by its share.".formatted(node));
         }
         return place;
     }

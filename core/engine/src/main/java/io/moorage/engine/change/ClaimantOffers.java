@@ -19,7 +19,7 @@ public record ClaimantOffers(
         sharers = sharers == null ? List.of() : List.copyOf(sharers);
         if (agents.size() != resources.size()) {
             throw new IllegalArgumentException(
-                    "%d agents with %d bundles of resources are no offers.".formatted(agents.size(), resources.size()));
+                    "Offers need one resource bundle per agent (agents: %d, bundles: %d).".formatted(agents.size(), resources.size()));
         }
     }
 

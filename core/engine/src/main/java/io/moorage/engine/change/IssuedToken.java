@@ -17,7 +17,7 @@ public record IssuedToken(
     public IssuedToken {
         roles = List.copyOf(roles);
         if (!expiresAt.isAfter(issuedAt)) {
-            throw new IllegalArgumentException("Token '%s' ends before it begins.".formatted(id));
+            throw new IllegalArgumentException("Token '%s' expires before its issue time.".formatted(id));
         }
     }
 }

@@ -10,16 +10,16 @@ import java.util.Optional;
  */
 public record OfferEnd(Cause cause, Optional<FrameworkId> by) {
     public enum Cause {
-        ACCEPTED("another framework that it was offered to was faster"),
-        GIVEN_UP("the framework whose turn it was does not want it"),
-        UNANSWERED("nobody answered in time"),
-        AGENT_AWAY("the agent is not connected any more"),
-        AGENT_ANEW("the agent registered anew"),
-        AGENT_LEFT("the agent or its machine was taken away"),
-        AGENT_WITHHELD("an operator deactivated the agent or drains it"),
-        MAINTENANCE("the maintenance of the agent's machine was scheduled anew"),
-        QUOTAS("an operator set quotas"),
-        CONVERTED("reservations or volumes of the agent were changed");
+        ACCEPTED("another framework accepted the same resources first"),
+        GIVEN_UP("the framework that had first choice declined the resources"),
+        UNANSWERED("the offer timed out"),
+        AGENT_AWAY("the agent disconnected"),
+        AGENT_ANEW("the agent re-registered"),
+        AGENT_LEFT("the agent was removed or its machine was taken down"),
+        AGENT_WITHHELD("an operator deactivated the agent or started draining it"),
+        MAINTENANCE("the maintenance schedule of the agent's machine changed"),
+        QUOTAS("an operator updated quotas"),
+        CONVERTED("reservations or volumes on the agent changed");
 
         private final String sentence;
 

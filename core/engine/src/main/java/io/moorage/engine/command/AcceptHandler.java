@@ -42,7 +42,7 @@ final class AcceptHandler {
         var first = offers.get(0);
         var agent = view.agent(first.agentId());
         if (agent.isEmpty() || !agent.get().connected()) {
-            var gone = "the agent has gone away";
+            var gone = "the agent is no longer available";
             drop(view, draft, frameworkId, call, OperationState.OPERATION_DROPPED, gone, now);
             return draft.build();
         }
@@ -61,12 +61,12 @@ final class AcceptHandler {
 
     /** Fills in the offers that are the caller's; returns what is wrong with the rest. */
     private static Optional<String> gather(View view, FrameworkId frameworkId, Accept call, List<MadeOffer> offers) {
-        Optional<String> problem = call.offerIds().isEmpty() ? Optional.of("no offer is named") : Optional.empty();
+        Optional<String> problem = call.offerIds().isEmpty() ? Optional.of("no offer was specified") : Optional.empty();
         Set<OfferId> seen = new HashSet<>();
         for (var offerId : call.offerIds()) {
             var offer = view.live().offers().find(offerId).filter(made -> made.offeredTo(frameworkId));
             if (!seen.add(offerId)) {
-                problem = Optional.of("offer '%s' is named twice".formatted(offerId.value()));
+                problem = Optional.of("offer '%s' is listed twice".formatted(offerId.value()));
             } else if (offer.isEmpty()) {
                 problem = Optional.of("offer '%s' is not outstanding: %s"
                         .formatted(offerId.value(), whyNot(view, frameworkId, offerId)));
@@ -75,7 +75,7 @@ final class AcceptHandler {
             }
         }
         if (offers.stream().skip(1).anyMatch(offer -> isElsewhere(offer, offers.getFirst(), frameworkId))) {
-            problem = Optional.of("the offers are of more than one agent or role");
+            problem = Optional.of("the offers span more than one agent or role");
         }
         return problem;
     }
@@ -89,16 +89,16 @@ final class AcceptHandler {
         var offers = view.live().offers();
         long number = offers.numberOf(offerId);
         if (number < 0 || number >= offers.nextNumber()) {
-            return "this master has made no such offer; those of an earlier one are void";
+            return "this master did not make the offer, and offers from a previous leader are invalid";
         }
         if (offers.find(number).isPresent()) {
-            return "it is not offered to you, or not any more";
+            return "it is not currently offered to this framework";
         }
         return view.allocation()
                 .endOf(number)
                 .filter(end -> !end.by().equals(Optional.of(frameworkId)))
                 .map(end -> end.cause().sentence())
-                .orElse("you have answered it, or it ended long ago");
+                .orElse("it was already accepted or declined, or expired long ago");
     }
 
     private static void drop(

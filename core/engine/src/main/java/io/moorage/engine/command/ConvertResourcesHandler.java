@@ -34,7 +34,7 @@ final class ConvertResourcesHandler implements Handler<ConvertResources> {
         if (live.isEmpty()) {
             return new Result.Refusal(
                     RefusalCode.CALLER_STALE,
-                    "Cannot change resources of agent '%s': it is away. Wait until it is back."
+                    "Cannot change resources of agent '%s': the agent is disconnected. Retry after it reconnects."
                             .formatted(agent.id().value()));
         }
         var total = live.get().info().resources();
@@ -52,7 +52,7 @@ final class ConvertResourcesHandler implements Handler<ConvertResources> {
         if (!unused.contains(command.change().consumed())) {
             return new Result.Refusal(
                     RefusalCode.CALLER_STALE,
-                    "Cannot take %s of agent '%s': tasks hold it, and only %s is left. Wait until they have ended."
+                    "Cannot use %s on agent '%s': the resources are in use by tasks, and only %s is free. Wait for the tasks to finish."
                             .formatted(command.change().consumed(), agent.id().value(), unused));
         }
         var draft = new Result.Draft();
@@ -60,7 +60,7 @@ final class ConvertResourcesHandler implements Handler<ConvertResources> {
         Rescinds.holding(view, draft, live.get(), command.change().consumed().shared(), List.of());
         converted(draft, live.get(), total.apply(command.change()));
         draft.effect(new OperationJudged(command.change(), OperationState.OPERATION_FINISHED));
-        draft.effect(new Note("An operator made '%s' of '%s' on agent '%s'."
+        draft.effect(new Note("An operator created '%s' from '%s' on agent '%s'."
                 .formatted(
                         command.change().converted(),
                         command.change().consumed(),

@@ -17,7 +17,7 @@ final class DecidedRoles {
         return decided.size() + more <= MAX
                 ? Optional.empty()
                 : Optional.of(
-                        "Cannot decide on %d roles: %d have a quota or a weight, and %d may. Take some away first."
+                        "Cannot configure more roles (%d requested): %d already have a quota or weight, and the limit is %d. Remove some quotas or weights first."
                                 .formatted(more, decided.size(), MAX));
     }
 }

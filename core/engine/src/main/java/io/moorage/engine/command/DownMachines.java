@@ -64,12 +64,12 @@ final class DownMachines {
     }
 
     static String sentence(MachineId machine) {
-        return "Machine '%s' is down for maintenance: its agents end their tasks and wait. Bring it up to have them back."
+        return "Machine '%s' is down for maintenance, so its agents must kill their tasks and wait. Bring the machine up to let them register again."
                 .formatted(machine);
     }
 
     private static String unfinished(AdmittedAgent agent) {
-        return "Agent '%s' ends tasks that were told to be over when its machine was taken down, and is taken back after that."
+        return "Agent '%s' can register again once it has killed the tasks that were reported as terminated when its machine was taken down."
                 .formatted(agent.id().value());
     }
 }

@@ -32,8 +32,8 @@ final class DrainAgentHandler implements Handler<DrainAgent> {
             Rescinds.offersOf(view, draft, live, Cause.AGENT_WITHHELD);
             tell(draft, live, Optional.of(config));
         });
-        draft.effect(new Note("An operator drains agent '%s'%s."
-                .formatted(agent.id().value(), config.markGone() ? ", which is gone after that" : "")));
+        draft.effect(new Note("An operator started draining agent '%s'%s."
+                .formatted(agent.id().value(), config.markGone() ? ", which will then be marked gone" : "")));
         return draft.build();
     }
 

@@ -20,12 +20,12 @@ final class IssueTokenHandler implements Handler<IssueToken> {
         if (valid >= MAX) {
             return new Result.Refusal(
                     RefusalCode.CALLER_INVALID,
-                    "Cannot issue a token for '%s': %d are valid, and no more may be. Revoke some, or let them end sooner."
+                    "Cannot issue a token for '%s': the limit of %d valid tokens has been reached. Revoke some tokens or use shorter lifetimes."
                             .formatted(token.principal(), valid));
         }
         return new Result.Draft()
                 .change(new TokenIssued(token))
-                .effect(new Note("An operator issued token '%s' for '%s' until %s."
+                .effect(new Note("An operator issued token '%s' for '%s', valid until %s."
                         .formatted(token.id(), token.principal(), token.expiresAt())))
                 .build();
     }

@@ -41,7 +41,7 @@ final class KillIntents {
                             draft,
                             key,
                             TaskState.TASK_GONE,
-                            "The task's agent is back without it.",
+                            "The agent re-registered without this task.",
                             Optional.of(id),
                             now);
                 }

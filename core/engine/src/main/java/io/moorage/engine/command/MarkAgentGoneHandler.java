@@ -23,7 +23,7 @@ final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
         if (view.decided().agent(id).filter(AdmittedAgent::gone).isPresent()) {
             return Result.Outcome.NOTHING;
         }
-        return NamedAgent.handle(view, id, "mark gone", agent -> {
+        return NamedAgent.handle(view, id, "decommission", agent -> {
             var draft = new Result.Draft();
             markGone(view, draft, id, now);
             return draft.effect(new Note("An operator marked agent '%s' gone.".formatted(id.value())))
@@ -43,7 +43,7 @@ final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
     }
 
     static String sentence(AgentId id) {
-        return "Agent '%s' was marked gone for ever, by an operator or after it had been unreachable for too long. Start it with an empty data directory to join as a new agent."
+        return "Agent '%s' was permanently marked gone, either by an operator or because it was unreachable for too long. Start it with an empty data directory to join as a new agent."
                 .formatted(id.value());
     }
 
@@ -51,7 +51,7 @@ final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
     static Result refusal(AdmittedAgent agent, String verb) {
         return new Result.Refusal(
                 RefusalCode.CALLER_STALE,
-                "Cannot %s agent '%s': it was marked gone at %s. Its host may join as a new agent, with an empty data directory."
+                "Cannot %s agent '%s': it was marked gone at %s. Start it with an empty data directory to join as a new agent."
                         .formatted(verb, agent.id().value(), agent.since()));
     }
 }

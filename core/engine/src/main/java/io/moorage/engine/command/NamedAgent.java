@@ -16,7 +16,7 @@ final class NamedAgent {
                 .map(agent -> agent.gone() ? MarkAgentGoneHandler.refusal(agent, verb) : action.apply(agent))
                 .orElseGet(() -> new Result.Refusal(
                         RefusalCode.CALLER_NOT_FOUND,
-                        "Cannot %s agent '%s': there is no such agent. List the agents to see which there are."
+                        "Cannot %s agent '%s': no such agent. Run 'moor agents' to list agents."
                                 .formatted(verb, id.value())));
     }
 }

@@ -79,7 +79,7 @@ final class OperationStatuses {
                 .filter(framework -> operation.operationId().isPresent()
                         && framework.operations().size() >= DecidedFramework.OPERATIONS_MAX)
                 .map(framework ->
-                        "There are %d operations already whose status the framework has not acknowledged. Acknowledge them first."
+                        "The framework already has %d operations with an unacknowledged status. Acknowledge them first."
                                 .formatted(framework.operations().size()));
     }
 
@@ -137,7 +137,7 @@ final class OperationStatuses {
     private static OperationStatus unknown(View view, OperationReference asked) {
         var state = asked.agentId().map(id -> fate(view, id)).orElse(OperationState.OPERATION_UNKNOWN);
         var message = switch (state) {
-            case OPERATION_RECOVERING -> "Reconciliation: The agent has not come back to this master yet";
+            case OPERATION_RECOVERING -> "Reconciliation: The agent has not re-registered with this master yet";
             case OPERATION_UNREACHABLE -> "Reconciliation: The agent is unreachable";
             case OPERATION_GONE_BY_OPERATOR -> "Reconciliation: The agent was marked gone";
             default -> "Reconciliation: Operation is unknown"; // in Mesos' words

@@ -46,8 +46,8 @@ final class OperationValidation {
                         create.volumes(),
                         kind -> kind.shared()
                                 && !framework.capabilities().contains(FrameworkCapability.SHARED_RESOURCES),
-                        "Cannot create '%s': it is shared, and framework '" + framework.name()
-                                + "' has not subscribed with the capability SHARED_RESOURCES.")
+                        "Cannot create '%s': the volume is shared, but framework '" + framework.name()
+                                + "' does not have the SHARED_RESOURCES capability.")
                 : Optional.empty();
     }
 
@@ -58,7 +58,7 @@ final class OperationValidation {
                 destroy.volumes(),
                 kind -> kind.shared()
                         && held.special().stream().anyMatch(one -> one.kind().equals(kind)),
-                "Cannot destroy '%s': tasks use it. Wait until they have ended.");
+                "Cannot destroy '%s': the volume is in use by tasks. Wait for them to finish.");
     }
 
     /** Why an operator may not apply it to what an agent has. */
@@ -75,7 +75,7 @@ final class OperationValidation {
                         reserve.resources(),
                         kind -> !kind.reservation().map(Reservation::role).equals(Optional.of(role)),
                         "Cannot reserve '%s': the offer is for role '" + role.value()
-                                + "', and so must the reservation be.")
+                                + "', so the reservation must be for the same role.")
                 : Optional.empty();
     }
 
@@ -86,7 +86,7 @@ final class OperationValidation {
                 first(
                         create.volumes(),
                         kind -> !hasFiles(kind),
-                        "Cannot create '%s': a disk of type BLOCK or RAW has no file system. Use one of type MOUNT or PATH, or the agent's own.");
+                        "Cannot create '%s': a BLOCK or RAW disk has no file system. Use a MOUNT or PATH disk, or the agent's root disk.");
             case ResourceOperation.Unreserve unreserve -> Optional.empty();
             case Destroy destroy -> Optional.empty();
             case ResourceOperation.Grow grow -> Optional.empty();
@@ -103,7 +103,7 @@ final class OperationValidation {
 
     private static Optional<String> tooMany(Resources converted) {
         return converted.special().size() > ResourceRules.RESOURCES_MAX
-                ? Optional.of("An agent holds at most %d reservations and volumes. Give some back first."
+                ? Optional.of("An agent can have at most %d reservations and volumes. Release some first."
                         .formatted(ResourceRules.RESOURCES_MAX))
                 : Optional.empty();
     }

@@ -72,7 +72,7 @@ final class PassTimeHandler {
                     known,
                     TaskState.TASK_UNREACHABLE,
                     StatusReason.AGENT_REMOVED,
-                    "Agent '%s' has not been heard of for %d s."
+                    "Agent '%s' has not responded for %d s."
                             .formatted(
                                     known.info().hostname(),
                                     Duration.between(known.disconnectedAt().orElse(now), now)
@@ -95,7 +95,7 @@ final class PassTimeHandler {
                         && agent.converted().isEmpty())
                 .ifPresent(agent -> {
                     MarkAgentGoneHandler.markGone(view, draft, id, now);
-                    draft.effect(new Note("Agent '%s' (%s) has been unreachable since %s and is taken for gone."
+                    draft.effect(new Note("Agent '%s' (%s) has been unreachable since %s; marking it gone."
                             .formatted(id.value(), agent.hostname(), agent.since())));
                 });
     }

@@ -50,7 +50,7 @@ final class QuotaRules {
     private Optional<String> defaultRole() {
         return asked.containsKey(Role.DEFAULT)
                 ? Optional.of(
-                        "Cannot set the quota of role '*': everybody may be in it. Give the framework a role of its own.")
+                        "Cannot set the quota of role '*': the default role is open to all frameworks. Give the framework its own role.")
                 : Optional.empty();
     }
 
@@ -64,7 +64,7 @@ final class QuotaRules {
                 boolean promises = quota.guarantee(resource) > 0;
                 if (below > (promises ? quota.guarantee(resource) : quota.limit(resource))) {
                     return Optional.of(
-                            "Cannot set the quota: the roles below '%s' would be guaranteed %s of '%s' together, but '%s' %s. Set '%s' first, or lower what is below it."
+                            "Cannot set the quota: the child roles of '%s' would be guaranteed a total of %s of '%s', but '%s' %s. Raise the quota of '%s' first, or lower the guarantees of its child roles."
                                     .formatted(
                                             role.value(),
                                             new Scalar(below),
@@ -72,7 +72,7 @@ final class QuotaRules {
                                             role.value(),
                                             promises
                                                     ? "is guaranteed " + new Scalar(quota.guarantee(resource))
-                                                    : "may hold " + new Scalar(quota.limit(resource)),
+                                                    : "is limited to " + new Scalar(quota.limit(resource)),
                                             role.value()));
                 }
             }
@@ -120,12 +120,12 @@ final class QuotaRules {
             if (isAsked && promised > total.thousandths(resource)) {
                 int awaited = view.live().awaited().size();
                 return Optional.of(
-                        "Cannot guarantee %s of '%s' in all: the agents that are here have %s%s. Lower a guarantee, add agents, or force it."
+                        "Cannot guarantee a total of %s of '%s': the registered agents have only %s%s. Lower a guarantee, add agents, or force the update."
                                 .formatted(
                                         new Scalar(promised),
                                         resource,
                                         new Scalar(total.thousandths(resource)),
-                                        awaited == 0 ? "" : ", and %d more are awaited".formatted(awaited)));
+                                        awaited == 0 ? "" : ", with %d more still to re-register".formatted(awaited)));
             }
         }
         return Optional.empty();
@@ -138,14 +138,14 @@ final class QuotaRules {
                 if (used.thousandths(limit.getKey()) > limit.getValue().thousandths()) {
                     boolean reserves = holdings.reservedWithin(entry.getKey()).thousandths(limit.getKey()) > 0;
                     return Optional.of(
-                            "Cannot limit role '%s' to %s of '%s': its tasks%s hold %s. End some%s, raise the limit, or force it."
+                            "Cannot limit role '%s' to %s of '%s': its tasks%s already use %s. Kill some tasks%s, raise the limit, or force the update."
                                     .formatted(
                                             entry.getKey().value(),
                                             limit.getValue(),
                                             limit.getKey(),
                                             reserves ? " and reservations" : "",
                                             new Scalar(used.thousandths(limit.getKey())),
-                                            reserves ? ", unreserve some" : ""));
+                                            reserves ? ", unreserve resources" : ""));
                 }
             }
         }

@@ -18,10 +18,10 @@ final class ReactivateAgentHandler implements Handler<ReactivateAgent> {
     private static Result reactivate(View view, AdmittedAgent agent) {
         var id = agent.id().value();
         if (agent.deactivatedAt().isEmpty()) {
-            return refuse("Cannot reactivate agent '%s': it is not deactivated. There is nothing to do.".formatted(id));
+            return refuse("Cannot reactivate agent '%s': it is not deactivated.".formatted(id));
         }
         if (agent.draining()) {
-            return refuse("Cannot reactivate agent '%s': it drains still. Wait until it is drained.".formatted(id));
+            return refuse("Cannot reactivate agent '%s': it is still draining. Wait for the drain to finish.".formatted(id));
         }
         var draft = new Result.Draft();
         draft.change(new AgentReactivated(agent.id()));

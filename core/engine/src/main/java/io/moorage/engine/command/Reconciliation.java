@@ -34,12 +34,12 @@ final class Reconciliation {
             return Optional.of(made(key, TaskState.TASK_GONE_BY_OPERATOR, aware, sentence, agentId, now));
         }
         if (standing.filter(s -> s == Standing.DOWN).isPresent()) {
-            var sentence = "The task's agent was taken down with its machine.";
+            var sentence = "The task's agent was taken down for maintenance.";
             return Optional.of(made(key, TaskState.TASK_GONE_BY_OPERATOR, aware, sentence, agentId, now));
         }
         if (standing.isPresent()) {
             return Optional.of(made(
-                    key, TaskState.TASK_GONE, aware, "The task's agent is here and does not have it.", agentId, now));
+                    key, TaskState.TASK_GONE, aware, "The agent is registered but does not have this task.", agentId, now));
         }
         return Optional.of(made(key, TaskState.TASK_UNKNOWN, aware, "No agent has this task.", agentId, now));
     }
@@ -49,7 +49,7 @@ final class Reconciliation {
                 task.key().taskId(),
                 task.status().map(TaskStatus::state).orElse(task.latest()),
                 StatusReason.RECONCILIATION,
-                "The latest state that the master knows.",
+                "Latest task state known to the master.",
                 Optional.of(task.agentId()),
                 now);
         return Statuses.with(made, task.status());

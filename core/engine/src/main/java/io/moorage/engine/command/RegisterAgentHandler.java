@@ -120,8 +120,8 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         return has.contains(converted.configured())
                 ? Optional.empty()
                 : Optional.of(
-                        ("Agent '%s' has %s, but of its resources %s are reserved or volumes. Give it back what it had, or start"
-                                        + " it with an empty data directory to join as a new agent.")
+                        ("Agent '%s' reports %s, which does not cover its reservations and volumes (%s). Restore its "
+                                        + "previous resources, or start it with an empty data directory to join as a new agent.")
                                 .formatted(register.info().hostname(), has, converted));
     }
 
@@ -141,8 +141,8 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         var agentId = register.agentId().get();
         if (register.clusterId().isPresent() && !register.clusterId().get().equals(clusterId)) {
             return Optional.of(
-                    ("Agent '%s' belongs to cluster '%s', this master to cluster '%s'. Start the agent with an"
-                                    + " empty data directory to join this cluster, or give it the masters of its own.")
+                    ("Agent '%s' belongs to cluster '%s', but this master belongs to cluster '%s'. Start the agent "
+                                    + "with an empty data directory to join this cluster, or point it at its own cluster's masters.")
                             .formatted(
                                     agentId.value(), register.clusterId().get().value(), clusterId.value()));
         }
@@ -165,7 +165,7 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
                         && known.identity().isPresent()
                         && !known.identity().equals(shown))
                 .map(known ->
-                        "Agent '%s' is not whom the certificate names, '%s': the id belongs to another. Start with an empty data directory to join as a new agent."
+                        "Agent '%s' does not match certificate '%s': the ID belongs to another agent. Start it with an empty data directory to join as a new agent."
                                 .formatted(known.id().value(), shown.get()));
     }
 
@@ -185,8 +185,8 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
                 : register.info()
                         .domain()
                         .map(domain ->
-                                ("Agent '%s' has the fault domain '%s', but its masters have none. Start them with --domain"
-                                                + " REGION/ZONE, or the agent without.")
+                                ("Agent '%s' has fault domain '%s', but the masters have none. Start the masters "
+                                                + "with --domain REGION/ZONE, or start the agent without a domain.")
                                         .formatted(register.info().hostname(), domain));
     }
 
@@ -203,7 +203,7 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
             View view, Result.Draft draft, LiveAgent known, Map<TaskKey, ReportedTask> listed, Instant now) {
         Rescinds.offersOf(view, draft, known, Cause.AGENT_ANEW);
         if (known.connected()) {
-            draft.effect(new CloseAgentLink(known.session(), "The agent registered over a newer link."));
+            draft.effect(new CloseAgentLink(known.session(), "The agent registered on a newer connection."));
         }
         for (var task : known.tasks().values()) {
             if (listed.containsKey(task.key()) || task.latest().terminal()) {
@@ -219,7 +219,7 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
                             task.key().taskId(),
                             Statuses.legacy(state, view.partitionAware(frameworkId)),
                             StatusReason.AGENT_REREGISTERED,
-                            "Agent '%s' registered again without this task."
+                            "Agent '%s' re-registered without this task."
                                     .formatted(known.id().value()),
                             Optional.of(known.id()),
                             now));
@@ -235,7 +235,7 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
                         reported.task().taskId(),
                         reported.state(),
                         StatusReason.AGENT_REREGISTERED,
-                        "Agent '%s' is back, and the task with it."
+                        "Agent '%s' re-registered with this task."
                                 .formatted(register.info().hostname()),
                         Optional.of(id),
                         now);

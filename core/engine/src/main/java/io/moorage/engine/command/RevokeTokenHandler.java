@@ -14,7 +14,7 @@ final class RevokeTokenHandler implements Handler<RevokeToken> {
         if (token == null) {
             return new Result.Refusal(
                     RefusalCode.CALLER_NOT_FOUND,
-                    "Cannot revoke token '%s': there is none, or it was revoked or has ended. List the tokens to see which are."
+                    "Cannot revoke token '%s': it does not exist, has expired or was already revoked. List the tokens to find a valid ID."
                             .formatted(command.id()));
         }
         return new Result.Draft()

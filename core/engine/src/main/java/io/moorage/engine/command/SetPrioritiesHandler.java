@@ -19,11 +19,11 @@ final class SetPrioritiesHandler implements Handler<SetPriorities> {
             var before = view.decided().role(role).priority();
             if (!before.equals(priority)) {
                 draft.change(new RolePrioritySet(role, priority));
-                draft.effect(new Note("An operator set the priority of role '%s' to %s; it was %s."
+                draft.effect(new Note("An operator set the priority of role '%s' to %s (previously %s)."
                         .formatted(
                                 role.value(),
-                                priority.map(Object::toString).orElse("that of the role above"),
-                                before.map(Object::toString).orElse("that of the role above"))));
+                                priority.map(Object::toString).orElse("the inherited value"),
+                                before.map(Object::toString).orElse("the inherited value"))));
             }
         });
         return draft.build();

@@ -35,7 +35,7 @@ final class SetQuotasHandler implements Handler<SetQuotas> {
         var before = view.decided().role(role).quota();
         if (!before.equals(quota)) {
             draft.change(new RoleQuotaSet(role, quota));
-            draft.effect(new Note("An operator set the quota of role '%s' to '%s'; it was '%s'."
+            draft.effect(new Note("An operator set the quota of role '%s' to '%s' (previously '%s')."
                     .formatted(role.value(), quota, before)));
         }
     }

@@ -22,7 +22,7 @@ final class SetWeightsHandler implements Handler<SetWeights> {
             double before = view.decided().role(role).weight();
             if (before != weight) {
                 draft.change(new RoleWeightSet(role, weight));
-                draft.effect(new Note("An operator set the weight of role '%s' to %s; it was %s."
+                draft.effect(new Note("An operator set the weight of role '%s' to %s (previously %s)."
                         .formatted(role.value(), weight, before)));
             }
         });

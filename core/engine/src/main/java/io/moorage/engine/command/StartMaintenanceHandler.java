@@ -33,7 +33,7 @@ final class StartMaintenanceHandler implements Handler<StartMaintenance> {
         if (unplanned.isPresent()) {
             return new Result.Refusal(
                     RefusalCode.CALLER_INVALID,
-                    "Cannot take machine '%s' down: no maintenance of it is planned. Put it into the schedule first, named in the same way."
+                    "Cannot take machine '%s' down: it is not scheduled for maintenance. Add it to the schedule first, using the same hostname and IP."
                             .formatted(unplanned.get()));
         }
         var newly = command.machines().stream()

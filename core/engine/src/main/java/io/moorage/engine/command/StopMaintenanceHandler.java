@@ -18,7 +18,7 @@ final class StopMaintenanceHandler implements Handler<StopMaintenance> {
         if (notDown.isPresent()) {
             return new Result.Refusal(
                     RefusalCode.CALLER_INVALID,
-                    "Cannot bring machine '%s' up: it is not down. Ask for the status of the maintenance to see which are."
+                    "Cannot bring machine '%s' up: it is not down. Check the maintenance status to see which machines are down."
                             .formatted(notDown.get()));
         }
         if (command.machines().isEmpty()) {

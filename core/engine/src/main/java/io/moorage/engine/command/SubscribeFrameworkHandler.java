@@ -52,17 +52,17 @@ final class SubscribeFrameworkHandler implements Handler<SubscribeFramework> {
         }
         var plugin = known.flatMap(DecidedFramework::plugin);
         if (plugin.isPresent()) {
-            return Optional.of("Framework '%s' is that of plugin '%s'. Subscribe without an id, or with your own."
+            return Optional.of("Framework '%s' belongs to plugin '%s'. Subscribe without an ID, or with your own framework ID."
                     .formatted(known.get().id().value(), plugin.get().value()));
         }
         var owner = known.flatMap(framework -> framework.info().principal());
         if (owner.isPresent() && !owner.equals(command.info().principal())) {
-            return Optional.of("Framework '%s' is that of another principal. Subscribe without an id, or as who it was."
+            return Optional.of("Framework '%s' belongs to another principal. Subscribe without an ID, or as the original principal."
                     .formatted(known.get().id().value()));
         }
         if (known.isEmpty() && count(view) >= FRAMEWORKS_MAX) {
             return Optional.of(
-                    "There are %d frameworks already. Tear down one that does not return, or subscribe with its id."
+                    "The limit of %d frameworks has been reached. Tear down an abandoned framework, or subscribe with its ID."
                             .formatted(FRAMEWORKS_MAX));
         }
         return LegalConstraints.problem(command.info());

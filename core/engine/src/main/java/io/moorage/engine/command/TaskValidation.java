@@ -16,27 +16,27 @@ final class TaskValidation {
     Optional<String> problem(TaskInfo task, AgentId agentId, boolean idTaken, Resources left) {
         var id = task.taskId().value();
         if (idTaken) {
-            return Optional.of("Task '%s' cannot be launched: its id is that of a task that is not over. Use a new id."
+            return Optional.of("Cannot launch task '%s': an active task already has this ID. Use a new ID."
                     .formatted(id));
         }
         if (!task.agentId().equals(agentId)) {
-            return Optional.of("Task '%s' names agent '%s', but the offer is of agent '%s'."
+            return Optional.of("Task '%s' specifies agent '%s', but the offer is for agent '%s'."
                     .formatted(id, task.agentId().value(), agentId.value()));
         }
         if (task.killGracePeriod().filter(Duration::isNegative).isPresent()) {
             return Optional.of("Task '%s' has a negative kill grace period.".formatted(id));
         }
         if (task.resources().isEmpty()) {
-            return Optional.of("Task '%s' asks for no resources. Give it at least some cpus or mem.".formatted(id));
+            return Optional.of("Task '%s' requests no resources. Request some cpus or mem.".formatted(id));
         }
         var wrong = problem(task.resources());
         if (wrong.isPresent()) {
-            return Optional.of("Task '%s' cannot be launched: %s".formatted(id, wrong.get()));
+            return Optional.of("Cannot launch task '%s': %s".formatted(id, wrong.get()));
         }
         var path = absolute(task);
         if (path.isPresent()) {
             return Optional.of(
-                    "Task '%s' has a volume at '%s', but without an image there is only its sandbox. Create it with a relative path."
+                    "Task '%s' has a volume at '%s', but a task without an image can only mount volumes in its sandbox. Create the volume with a relative path."
                             .formatted(id, path.get()));
         }
         if (task.command().value().isEmpty() && task.container().isEmpty()) {
@@ -44,7 +44,7 @@ final class TaskValidation {
         }
         if (!left.contains(task.resources())) {
             return Optional.of(
-                    "Task '%s' needs %s, but the offer has only %s left. Wait for a larger offer or ask for less."
+                    "Task '%s' needs %s, but the offer has %s left. Wait for a larger offer or request fewer resources."
                             .formatted(id, task.resources(), left.isEmpty() ? "nothing" : left));
         }
         return Optional.empty();

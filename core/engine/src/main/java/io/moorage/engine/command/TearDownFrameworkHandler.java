@@ -17,7 +17,7 @@ final class TearDownFrameworkHandler implements Handler<TearDownFramework> {
         if (view.framework(command.frameworkId()).isEmpty()) {
             return new Result.Refusal(
                     RefusalCode.CALLER_NOT_FOUND,
-                    "Cannot tear down framework '%s': no such framework is alive. List the frameworks to see which are."
+                    "Cannot tear down framework '%s': it does not exist or was already removed. List the frameworks to find a valid ID."
                             .formatted(command.frameworkId().value()));
         }
         var draft = new Result.Draft();

@@ -22,7 +22,7 @@ final class UpdateFrameworkHandler {
         var draft = new Result.Draft();
         var problem = LegalConstraints.problem(call.info());
         if (problem.isPresent()) {
-            draft.effect(new Note("Framework '%s' stays as it was. %s".formatted(id.value(), problem.get())));
+            draft.effect(new Note("Framework '%s' was not updated. %s".formatted(id.value(), problem.get())));
             Outbox.send(view, draft, id, new SchedulerEvent.UpdateRefused(problem.get()));
             return draft.build();
         }

@@ -31,7 +31,7 @@ final class UpdateMaintenanceScheduleHandler implements Handler<UpdateMaintenanc
         if (missing.isPresent()) {
             return new Result.Refusal(
                     RefusalCode.CALLER_INVALID,
-                    "Cannot leave machine '%s' out of the schedule: it is down. Bring it up first, which takes it out."
+                    "Cannot remove machine '%s' from the schedule: it is down. Bring it up instead, which also removes it from the schedule."
                             .formatted(missing.get()));
         }
         var moved = before.movedBy(schedule);
@@ -40,7 +40,7 @@ final class UpdateMaintenanceScheduleHandler implements Handler<UpdateMaintenanc
         view.agents().stream()
                 .filter(agent -> moved.test(agent.info()))
                 .forEach(agent -> Rescinds.offersOf(view, draft, agent, Cause.MAINTENANCE));
-        return draft.effect(new Note("An operator scheduled the maintenance of %d machines."
+        return draft.effect(new Note("An operator updated the maintenance schedule (machines: %d)."
                         .formatted(names(schedule).size())))
                 .build();
     }

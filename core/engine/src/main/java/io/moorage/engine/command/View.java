@@ -44,7 +44,7 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
     }
 
     Epoch epoch() {
-        return live().epoch().orElseThrow(() -> new IllegalStateException("No command comes before BeginEpoch."));
+        return live().epoch().orElseThrow(() -> new IllegalStateException("Received a command before BeginEpoch."));
     }
 
     public Optional<LiveAgent> agent(AgentId id) {

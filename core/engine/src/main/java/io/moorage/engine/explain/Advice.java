@@ -28,28 +28,28 @@ public sealed interface Advice {
     record Subscribe(FrameworkId frameworkId, Role role) implements Advice {
         @Override
         public String sentence() {
-            return "subscribe framework '%s' in role '%s'".formatted(frameworkId.value(), role.value());
+            return "subscribe framework '%s' to role '%s'".formatted(frameworkId.value(), role.value());
         }
     }
 
     record Revive(FrameworkId frameworkId, Role role) implements Advice {
         @Override
         public String sentence() {
-            return "framework '%s' revives offers of role '%s'".formatted(frameworkId.value(), role.value());
+            return "have framework '%s' revive offers for role '%s'".formatted(frameworkId.value(), role.value());
         }
     }
 
     record ReconnectAgent(AgentId agentId) implements Advice {
         @Override
         public String sentence() {
-            return "start agent '%s', or look why it does not reach the master".formatted(agentId.value());
+            return "start agent '%s', or check why it cannot reach the master".formatted(agentId.value());
         }
     }
 
     record ReactivateAgent(AgentId agentId) implements Advice {
         @Override
         public String sentence() {
-            return "reactivate agent '%s', once it is drained if it drains".formatted(agentId.value());
+            return "reactivate agent '%s' once any drain has finished".formatted(agentId.value());
         }
     }
 
@@ -59,14 +59,14 @@ public sealed interface Advice {
         public String sentence() {
             return switch (rule) {
                 case "gpus" ->
-                    "framework '%s' subscribes with the capability GPU_RESOURCES, or the master runs with --filter-gpu-resources=false"
+                    "subscribe framework '%s' with the GPU_RESOURCES capability, or start the master with --filter-gpu-resources=false"
                             .formatted(frameworkId.value());
                 case "region" ->
-                    "framework '%s' subscribes with the capability REGION_AWARE".formatted(frameworkId.value());
+                    "subscribe framework '%s' with the REGION_AWARE capability".formatted(frameworkId.value());
                 case UnknownKind.NAME ->
-                    "framework '%s' subscribes with the capability REVOCABLE_RESOURCES".formatted(frameworkId.value());
+                    "subscribe framework '%s' with the REVOCABLE_RESOURCES capability".formatted(frameworkId.value());
                 default ->
-                    "framework '%s' changes its %s, or agent '%s' its attributes"
+                    "have framework '%s' change its %s, or change the attributes of agent '%s'"
                             .formatted(frameworkId.value(), rule.replace('-', ' '), agentId.value());
             };
         }
@@ -76,7 +76,7 @@ public sealed interface Advice {
     record AskForLess(AgentId agentId, Resources atMost) implements Advice {
         @Override
         public String sentence() {
-            return "ask for at most %s, which agent '%s' has, or add a larger agent"
+            return "request at most %s to fit on agent '%s', or add a larger agent"
                     .formatted(Amounts.text(atMost), agentId.value());
         }
     }
@@ -85,7 +85,7 @@ public sealed interface Advice {
     record AskForLargerOffers(FrameworkId frameworkId, Role role, Resources atLeast) implements Advice {
         @Override
         public String sentence() {
-            return "framework '%s' asks for offers of at least %s in role '%s'"
+            return "have framework '%s' request offers of at least %s in role '%s'"
                     .formatted(frameworkId.value(), Amounts.text(atLeast), role.value());
         }
     }
@@ -121,7 +121,7 @@ public sealed interface Advice {
     record AnswerOffer(OfferId offerId, FrameworkId frameworkId) implements Advice {
         @Override
         public String sentence() {
-            return "framework '%s' accepts or declines offer '%s'".formatted(frameworkId.value(), offerId.value());
+            return "have framework '%s' accept or decline offer '%s'".formatted(frameworkId.value(), offerId.value());
         }
     }
 
@@ -129,7 +129,7 @@ public sealed interface Advice {
     record WaitForTurn(FrameworkId frameworkId) implements Advice {
         @Override
         public String sentence() {
-            return "wait until framework '%s' declines it".formatted(frameworkId.value());
+            return "wait for framework '%s' to decline the offer".formatted(frameworkId.value());
         }
     }
 
@@ -137,7 +137,7 @@ public sealed interface Advice {
     record WaitForAllocator(String allocator, Instant until) implements Advice {
         @Override
         public String sentence() {
-            return "ask again at %s: by then allocator '%s' has decided, or the master in its place"
+            return "check again at %s, when allocator '%s' or the built-in fallback will have decided"
                     .formatted(until, allocator);
         }
     }
@@ -147,8 +147,8 @@ public sealed interface Advice {
         @Override
         public String sentence() {
             return (type == Reservation.Type.STATIC
-                            ? "start agent '%s' with less reserved to role '%s' in its --resources, or run in that role"
-                            : "unreserve what agent '%s' keeps for role '%s', or run in that role")
+                            ? "restart agent '%s' with a smaller reservation for role '%s' in --resources, or run in that role"
+                            : "release the reservation on agent '%s' for role '%s', or run in that role")
                     .formatted(agentId.value(), owner.value());
         }
     }
@@ -157,7 +157,7 @@ public sealed interface Advice {
     record WaitUntil(Instant until, FrameworkId frameworkId, Role role) implements Advice {
         @Override
         public String sentence() {
-            return "wait until %s, or framework '%s' revives".formatted(until, frameworkId.value());
+            return "wait until %s, or have framework '%s' revive offers".formatted(until, frameworkId.value());
         }
     }
 
@@ -171,7 +171,7 @@ public sealed interface Advice {
     record LowerGuarantee(Role role, String resource, Scalar by) implements Advice {
         @Override
         public String sentence() {
-            return "lower the guarantee of role '%s' by %s, or add as much to the cluster"
+            return "lower the guarantee of role '%s' by %s, or add that much capacity to the cluster"
                     .formatted(role.value(), Amounts.text(resource, by));
         }
     }

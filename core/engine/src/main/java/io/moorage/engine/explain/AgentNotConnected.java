@@ -18,7 +18,7 @@ final class AgentNotConnected implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' (%s) is not connected since %s"
+        return "agent '%s' (%s) has been disconnected since %s"
                 .formatted(
                         pair.agentId(),
                         pair.agent().info().hostname(),

@@ -31,12 +31,12 @@ final class AgentTooSmall implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' has %s in all, %s more would be needed%s"
+        return "agent '%s' has %s in total and is short by %s%s"
                 .formatted(
                         pair.agentId(),
                         Amounts.text(all(pair)),
                         Amounts.text(lack(pair)),
-                        pair.wanted().isEmpty() ? " for the least that is to be offered" : "");
+                        pair.wanted().isEmpty() ? " for the minimum offer size" : "");
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class AllocatorReasons {
                 answer.agentId(),
                 answer.hostname(),
                 answer.amounts(),
-                "%s. It says: %s".formatted(answer.sentence(), shown),
+                "%s. Allocator's reason: %s".formatted(answer.sentence(), shown),
                 advice);
     }
 }

@@ -18,7 +18,7 @@ final class AlreadyOffered implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' is offered to it already: %s"
+        return "agent '%s' is already offered to this framework: %s"
                 .formatted(
                         pair.agentId(),
                         pair.ownOffers().stream()

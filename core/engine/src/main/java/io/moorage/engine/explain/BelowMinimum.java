@@ -18,7 +18,7 @@ final class BelowMinimum implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' has %s free, and an offer is of %s at least: %s"
+        return "agent '%s' has %s free, but the minimum offer size is %s: %s"
                 .formatted(
                         pair.agentId(),
                         Amounts.text(pair.free()),

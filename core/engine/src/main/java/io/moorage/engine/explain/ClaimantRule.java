@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Reasons why a claimant is asked about no agent at all, in the order in which they are looked at. */
 enum ClaimantRule {
-    FRAMEWORK_NOT_CONNECTED("framework-not-connected", "framework '%s' has no scheduler that is connected") {
+    FRAMEWORK_NOT_CONNECTED("framework-not-connected", "framework '%s' has no connected scheduler") {
         @Override
         boolean saysNo(Optional<LiveFramework> framework, ClaimantReview review) {
             return framework.filter(LiveFramework::connected).isEmpty();
@@ -20,7 +20,7 @@ enum ClaimantRule {
             return new Advice.Connect(claimant.frameworkId());
         }
     },
-    NOT_SUBSCRIBED("role-not-subscribed", "framework '%s' has not subscribed to role '%s'") {
+    NOT_SUBSCRIBED("role-not-subscribed", "framework '%s' is not subscribed to role '%s'") {
         @Override
         boolean saysNo(Optional<LiveFramework> framework, ClaimantReview review) {
             return framework
@@ -36,7 +36,7 @@ enum ClaimantRule {
     },
     SILENT(
             "offers-unanswered",
-            "framework '%s' left offers in role '%s' unanswered until they were taken back: all others are asked first, until it answers one or revives") {
+            "framework '%s' let offers for role '%s' time out: other frameworks go first until it responds to an offer or revives offers") {
         @Override
         boolean saysNo(Optional<LiveFramework> framework, ClaimantReview review) {
             return review.silent();
@@ -47,7 +47,7 @@ enum ClaimantRule {
             return new Advice.Revive(claimant.frameworkId(), claimant.role());
         }
     },
-    SUPPRESSED("suppressed", "framework '%s' has suppressed offers in role '%s': it says that it needs none") {
+    SUPPRESSED("suppressed", "framework '%s' has suppressed offers for role '%s'") {
         @Override
         boolean saysNo(Optional<LiveFramework> framework, ClaimantReview review) {
             return !review.wants();

@@ -17,15 +17,15 @@ public record Decision(Instant at, Kind kind, int count, String role, String det
 
     /** What happened, and how it is said. */
     public enum Kind {
-        OFFERED("%d of role '%s' were made, the first of agent '%s'"),
-        SHARED("%d that others had already were made to role '%s' as well, the first of agent '%s'"),
-        DECLINED("%d were declined%s, to be kept away for %s"),
-        ACCEPTED("%d were accepted%s, with %s"),
-        RESCINDED("%d were rescinded%s: %s"),
-        PREEMPTED("%d tasks are ended%s: %s"),
-        REFUSED("%d tasks were refused%s: %s"),
-        SUPPRESSED("it asked for none from now on (%d)%s: roles %s"),
-        REVIVED("it asked for all anew (%d)%s: roles %s");
+        OFFERED("%s made to role '%s', starting with agent '%s'"),
+        SHARED("%s shared with role '%s' while also held by other frameworks, starting with agent '%s'"),
+        DECLINED("%s declined%s, filtered for %s"),
+        ACCEPTED("%s accepted%s with %s"),
+        RESCINDED("%s rescinded%s: %s"),
+        PREEMPTED("%s preempted%s: %s"),
+        REFUSED("%s rejected%s: %s"),
+        SUPPRESSED("offers suppressed (%s)%s for roles: %s"),
+        REVIVED("offers revived (%s)%s for roles: %s");
 
         private final String text;
 
@@ -35,7 +35,13 @@ public record Decision(Instant at, Kind kind, int count, String role, String det
     }
 
     public String sentence() {
-        return kind.text.formatted(count, role, detail);
+        var noun =
+                switch (kind) {
+                    case OFFERED, SHARED, DECLINED, ACCEPTED, RESCINDED -> "offer";
+                    case PREEMPTED, REFUSED -> "task";
+                    case SUPPRESSED, REVIVED -> "call";
+                };
+        return kind.text.formatted(Plural.of(count, noun), role, detail);
     }
 
     /** Whether it is the answer whose offers are kept away until then; long filters end up to a sixty-fourth later than was asked. */

@@ -18,7 +18,7 @@ final class EnoughOffers implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "framework '%s' has %d offers to answer and gets no more than it may hold"
+        return "framework '%s' has reached its offer limit, with %d outstanding"
                 .formatted(
                         pair.review().claimant().frameworkId().value(),
                         pair.unanswered().size());

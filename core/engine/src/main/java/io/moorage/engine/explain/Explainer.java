@@ -60,7 +60,7 @@ public final class Explainer {
     public Optional<String> unknown(ClusterState state, Question question) {
         return question.agentId()
                 .filter(id -> state.decided().agent(id).isEmpty())
-                .map(id -> "No agent '%s' was ever registered. List those that are with 'moor agents'."
+                .map(id -> "Agent '%s' has never registered. Run 'moor agents' to list agents."
                         .formatted(id.value()))
                 .or(() -> unknown(state, question.subject()));
     }
@@ -71,12 +71,12 @@ public final class Explainer {
                 state.live().framework(f.frameworkId()).isPresent()
                         ? Optional.empty()
                         : Optional.of(
-                                "No framework '%s' has subscribed since this master began to lead. See /moorage/v1/state for those that have."
+                                "Framework '%s' has not subscribed since this master became the leader. See /moorage/v1/state for subscribed frameworks."
                                         .formatted(f.frameworkId().value()));
             case OfRole r ->
                 claimants(state, r).isEmpty() && !meansAnything(state, r.role())
                         ? Optional.of(
-                                "No framework is in role '%s' or below it, it has no quota, weight or priority, and nothing is reserved for it. Name a role that one has subscribed to."
+                                "Role '%s' is not in use: no framework is subscribed to it or its child roles, and it has no quota, weight, priority or reservation. Specify a role that a framework is subscribed to."
                                         .formatted(r.role().value()))
                         : Optional.empty();
         };
@@ -141,7 +141,7 @@ public final class Explainer {
         }
         if (!(subject instanceof OfRole asked)) {
             return Optional.of(new NobodyThere(
-                    "The framework is in no role, so nothing is offered to it. It enters one by UPDATE_FRAMEWORK, or when it subscribes anew.",
+                    "The framework has no roles, so it receives no offers. Add a role with UPDATE_FRAMEWORK or by resubscribing.",
                     List.of()));
         }
         var role = asked.role();
@@ -149,8 +149,8 @@ public final class Explainer {
         boolean guaranteed = quotas.stream()
                 .anyMatch(standing -> standing.role().equals(role)
                         && !standing.quota().guarantees().isEmpty());
-        var sentence = "No framework is in role '%s' or below it, so nothing is offered to it.%s"
-                .formatted(role.value(), guaranteed ? " What it is guaranteed is kept free for it all the same." : "");
+        var sentence = "No framework is subscribed to role '%s' or its child roles, so the role receives no offers.%s"
+                .formatted(role.value(), guaranteed ? " Its guaranteed resources are still kept free." : "");
         return Optional.of(new NobodyThere(sentence, quotas));
     }
 

@@ -41,7 +41,7 @@ final class Filtered implements Rule {
     @Override
     public String sentence(Pair pair) {
         var until = until(pair);
-        return "it refused %s of agent '%s' until %s%s"
+        return "the framework is filtering %s on agent '%s' until %s%s"
                 .formatted(
                         Amounts.text(refused(pair).orElse(pair.left())),
                         pair.agentId(),
@@ -51,8 +51,8 @@ final class Filtered implements Rule {
 
     private static String when(Decision answer) {
         return answer.kind() == Decision.Kind.ACCEPTED
-                ? ", when it accepted %d offers at %s and left the rest".formatted(answer.count(), answer.at())
-                : ", when it declined %d offers at %s".formatted(answer.count(), answer.at());
+                ? ", because it accepted %s at %s and left these resources unused".formatted(Plural.of(answer.count(), "offer"), answer.at())
+                : ", because it declined %s at %s".formatted(Plural.of(answer.count(), "offer"), answer.at());
     }
 
     @Override

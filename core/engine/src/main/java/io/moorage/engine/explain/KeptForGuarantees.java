@@ -34,7 +34,7 @@ record KeptForGuarantees(boolean ever) implements Rule {
     @Override
     public String sentence(Pair pair) {
         return headroom(pair)
-                .map(hold -> "the cluster has %s free and keeps %s for guarantees of %s"
+                .map(hold -> "the cluster has %s free and is holding back %s for the guarantees of %s"
                         .formatted(
                                 Amounts.text(hold.resource(), hold.free()),
                                 hold.owed(),

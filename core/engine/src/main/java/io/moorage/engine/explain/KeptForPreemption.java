@@ -18,7 +18,7 @@ final class KeptForPreemption implements Rule {
     public String sentence(Pair pair) {
         return pair.review()
                 .keptFor(pair.agent().slot())
-                .map(role -> "agent '%s' is kept for role '%s', for which tasks are ended there"
+                .map(role -> "agent '%s' is set aside for role '%s', which is preempting tasks there"
                         .formatted(pair.agentId(), role.value()))
                 .orElse("");
     }

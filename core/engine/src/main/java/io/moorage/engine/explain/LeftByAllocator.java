@@ -32,7 +32,7 @@ final class LeftByAllocator implements Rule {
         }
 
         String text() {
-            return "framework '%s' in role '%s' was offered %s of agent '%s'"
+            return "framework '%s' in role '%s' was offered %s on agent '%s'"
                     .formatted(
                             claimant.frameworkId().value(),
                             claimant.role().value(),
@@ -55,13 +55,13 @@ final class LeftByAllocator implements Rule {
     public String sentence(Pair pair) {
         var at = pair.elsewhere().flatMap(Elsewhere::decidedAt);
         return sentence(
-                pair, "decides, and left them" + at.map(when -> " at " + when).orElse(""));
+                pair, "chose not to offer these resources" + at.map(when -> " at " + when).orElse(""));
     }
 
     /** With as much of the agent as every rule leaves the claimant, and whom the allocator served. */
     static String sentence(Pair pair, String does) {
         var elsewhere = pair.elsewhere().orElseThrow();
-        return "no rule keeps it from %s of agent '%s'; allocator '%s' %s%s"
+        return "the framework is eligible for %s on agent '%s'; allocator '%s' %s%s"
                 .formatted(
                         Amounts.text(pair.review().allowed(pair.left())),
                         pair.agentId(),
@@ -88,11 +88,11 @@ final class LeftByAllocator implements Rule {
                 .limit(Occupied.NAMED_MAX)
                 .toList();
         int more = offered.size() - named.size();
-        return ". Of its newest offers, at %s, %s%s"
+        return ". In its latest allocation, at %s, %s%s"
                 .formatted(
                         offered.madeAt(),
                         named.stream().map(Served::text).collect(Collectors.joining(", ")),
-                        more > 0 ? ", and %d more were made".formatted(more) : "");
+                        more > 0 ? ", plus %d more".formatted(more) : "");
     }
 
     @Override

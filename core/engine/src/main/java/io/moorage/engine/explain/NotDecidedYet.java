@@ -21,7 +21,7 @@ final class NotDecidedYet implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return LeftByAllocator.sentence(pair, "is being asked who is offered them");
+        return LeftByAllocator.sentence(pair, "has not decided yet");
     }
 
     @Override

@@ -18,7 +18,7 @@ final class NotLookedAt implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' is not looked at until something of it changes".formatted(pair.agentId());
+        return "agent '%s' will not be considered again until its state changes".formatted(pair.agentId());
     }
 
     @Override

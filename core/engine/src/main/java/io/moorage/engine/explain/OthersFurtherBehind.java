@@ -20,12 +20,12 @@ final class OthersFurtherBehind implements Rule {
         return pair.review()
                 .ahead(pair.agent().slot())
                 .map(ahead ->
-                        "the next offer of agent '%s' is for framework '%s' in role '%s'%s: the share of '%s' is %.4f, that of '%s' is %.4f"
+                        "agent '%s' will be offered next to framework '%s' in role '%s'%s: '%s' has a share of %.4f and '%s' has %.4f"
                                 .formatted(
                                         pair.agentId(),
                                         ahead.who().frameworkId().value(),
                                         ahead.who().role().value(),
-                                        ahead.owed() ? ", which is owed some of its guarantee" : "",
+                                        ahead.owed() ? ", which is below its guarantee" : "",
                                         ahead.rival(),
                                         ahead.share(),
                                         ahead.own(),

@@ -43,13 +43,13 @@ record QuotaLimit(boolean ever) implements Rule {
     @Override
     public String sentence(Pair pair) {
         return limits(pair)
-                .map(limit -> "role '%s' may hold %s and holds %s%s: %s of agent '%s' would be too much"
+                .map(limit -> "role '%s' is limited to %s and is using %s%s: another %s on agent '%s' would exceed the limit"
                         .formatted(
                                 limit.role().value(),
                                 Amounts.text(limit.resource(), limit.limit()),
                                 limit.used(),
                                 limit.kept().thousandths() > 0
-                                        ? ", and %s are kept for what roles below it are guaranteed"
+                                        ? ", with %s held back for the guarantees of its child roles"
                                                 .formatted(limit.kept())
                                         : "",
                                 limit.wanted(),

@@ -22,7 +22,7 @@ final class SliceTooSmall implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "framework '%s' asked for offers of %s, %s more are needed"
+        return "framework '%s' requested offers of %s, which is short by %s"
                 .formatted(
                         pair.review().claimant().frameworkId().value(),
                         Amounts.text(slice(pair)),

@@ -62,7 +62,7 @@ final class Tally {
             offered.add(() -> answer(
                     pair,
                     granted,
-                    "agent '%s' is offered next: %s".formatted(pair.agentId(), Amounts.text(granted)),
+                    "agent '%s' will be offered next: %s".formatted(pair.agentId(), Amounts.text(granted)),
                     List.of()));
             return;
         }
@@ -84,7 +84,7 @@ final class Tally {
                         agentId.value(),
                         "",
                         Resources.NONE,
-                        "agent '%s' has not registered with this master yet and is awaited until %s"
+                        "agent '%s' has not re-registered with this master yet and has until %s to do so"
                                 .formatted(agentId.value(), until),
                         List.of(new Advice.ReconnectAgent(agentId))));
     }
@@ -97,7 +97,7 @@ final class Tally {
                         agent.id().value(),
                         agent.hostname(),
                         Resources.NONE,
-                        withheld.orElse("agent '%s' (%s) is unreachable since %s"
+                        withheld.orElse("agent '%s' (%s) has been unreachable since %s"
                                 .formatted(agent.id().value(), agent.hostname(), agent.since())),
                         agent.leftByOrder() ? List.of() : List.of(new Advice.ReconnectAgent(agent.id()))));
     }

@@ -16,7 +16,7 @@ final class TooLittleFree implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' has %s free, %s more are needed: %s"
+        return "agent '%s' has %s free and is short by %s: %s"
                 .formatted(
                         pair.agentId(),
                         Amounts.text(pair.usable()),

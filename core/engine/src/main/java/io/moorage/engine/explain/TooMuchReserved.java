@@ -35,7 +35,7 @@ final class TooMuchReserved implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' has %s, of which role '%s' may have %s: the rest is reserved to %s"
+        return "agent '%s' has %s, of which role '%s' can use %s: the rest is reserved for %s"
                 .formatted(
                         pair.agentId(),
                         Amounts.text(withReserved(pair)),

@@ -27,7 +27,7 @@ final class UnknownKind implements Rule {
 
     @Override
     public String sentence(Pair pair) {
-        return "agent '%s' has %s free, of which %s can be taken back, are shared or reserved twice: framework '%s' has not said that it can deal with that"
+        return "agent '%s' has %s free, including %s in revocable resources, shared resources or refined reservations: framework '%s' lacks the capability to use them"
                 .formatted(
                         pair.agentId(),
                         Amounts.text(pair.free()),

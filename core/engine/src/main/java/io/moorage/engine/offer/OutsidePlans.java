@@ -88,7 +88,7 @@ public final class OutsidePlans {
         }
         askedAt = Optional.empty();
         return outside.map(one -> failed(
-                "it has not answered within %d ms".formatted(one.timeout().toMillis()), now));
+                "no response within %d ms".formatted(one.timeout().toMillis()), now));
     }
 
     PlanJudged failed(String reason, Instant now) {

@@ -15,6 +15,7 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.effect.Effect.SendToAgent;
+import io.moorage.engine.explain.Plural;
 import io.moorage.engine.preemption.StarvedRoles.Nomination;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ToAgent;
@@ -98,11 +99,11 @@ public final class PreemptHandler implements Handler<Preempt> {
             var role = starved.role();
             var starvation = roles.of(role);
             if (look.ending(role)) {
-                starvation.note(role, now, "tasks that are ended for it are not over yet");
+                starvation.note(role, now, "waiting for preempted tasks to terminate");
                 return false;
             }
             if (starved.unoffered().isEmpty()) {
-                starvation.note(role, now, "its offers cover what it is owed: its frameworks have to use them");
+                starvation.note(role, now, "outstanding offers cover the role's guarantee; its frameworks need to accept them");
                 return false;
             }
             var rooms = look.rooms(starved, roles.nominated());
@@ -117,15 +118,15 @@ public final class PreemptHandler implements Handler<Preempt> {
 
         private String whyNobody(ClusterLook look, Starved starved, List<AgentRoom> rooms) {
             if (rooms.isEmpty()) {
-                return "no agent may be offered to its frameworks";
+                return "no agent is eligible for the role's frameworks";
             }
             int candidates =
                     rooms.stream().mapToInt(room -> room.candidates().size()).sum();
             return candidates == 0
-                    ? "no task that is preemptible and of a priority below %d runs on the %d agents that its frameworks may be offered"
-                            .formatted(look.priority(starved.role()), rooms.size())
-                    : "ending any of the %d tasks that could be would not help: there is as much free as it is owed, which its frameworks do not take, or what they hold is guaranteed to their own roles, or there is no piece as large as is asked for"
-                            .formatted(candidates);
+                    ? "no preemptible task with a priority below %d is running on the %s eligible for the role's frameworks"
+                            .formatted(look.priority(starved.role()), Plural.of(rooms.size(), "agent"))
+                    : "preemption would not help (%s): either enough is already free and the role's frameworks are not accepting it, the candidates are protected by their own guarantees, or no agent would have room for the requested size"
+                            .formatted(Plural.of(candidates, "candidate task"));
         }
 
         private void end(ClusterLook look, Starved starved, List<Victims> plan) {
@@ -137,7 +138,7 @@ public final class PreemptHandler implements Handler<Preempt> {
                 var grace = Duration.ZERO;
                 for (var victim : victims.tasks()) {
                     var sentence =
-                            "Preempted for role '%s' of priority %d, which lacks %s of its guarantee: role '%s' has priority %d."
+                            "Preempted for role '%s' (priority %d), which is %s short of its guarantee; role '%s' has priority %d."
                                     .formatted(
                                             role.value(),
                                             priority,
@@ -155,7 +156,7 @@ public final class PreemptHandler implements Handler<Preempt> {
             var starvation = roles.of(role);
             starvation.preempts(count, now);
             starvation.note(role, now, told(plan, count));
-            effects.add(new Note("For role '%s', which lacks %s of its guarantee, %s."
+            effects.add(new Note("Role '%s' is %s short of its guarantee; %s."
                     .formatted(role.value(), text(starved.owed()), told(plan, count))));
         }
 
@@ -185,11 +186,12 @@ public final class PreemptHandler implements Handler<Preempt> {
             roles.add("'%s'".formatted(task.role().value()));
         }));
         var named = victims.stream().limit(3).collect(Collectors.joining(", "));
-        return "%d tasks of roles %s are ended on %d agents: %s%s"
+        return "preempting %s of %s %s on %s: %s%s"
                 .formatted(
-                        count,
+                        Plural.of(count, "task"),
+                        roles.size() == 1 ? "role" : "roles",
                         roles.stream().sorted().collect(Collectors.joining(", ")),
-                        plan.size(),
+                        Plural.of(plan.size(), "agent"),
                         named,
                         victims.size() > 3 ? " and %d more".formatted(victims.size() - 3) : "");
     }

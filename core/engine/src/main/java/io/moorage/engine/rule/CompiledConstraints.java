@@ -89,7 +89,7 @@ final class CompiledConstraints implements AgentTest {
 
     @Override
     public String reason(AgentInfo agent) {
-        return "The framework wants offers only of agents with %s, but %s."
+        return "The framework only accepts offers from agents with %s, but %s."
                 .formatted(
                         constraints.groups().stream()
                                 .map(group -> group.constraints().stream()
@@ -99,7 +99,7 @@ final class CompiledConstraints implements AgentTest {
                         constraints.groups().stream()
                                 .flatMap(group -> group.constraints().stream())
                                 .filter(constraint -> !holds(constraint, agent))
-                                .map(constraint -> "its %s is %s"
+                                .map(constraint -> "this agent's %s is %s"
                                         .formatted(
                                                 constraint.selector(),
                                                 value(constraint, agent)

@@ -29,8 +29,8 @@ final class GpuRule implements OfferRule {
 
         @Override
         public String reason(AgentInfo agent) {
-            return ("It has %s GPUs, which are kept for frameworks with the capability GPU_RESOURCES. Let the framework say so,"
-                            + " or start masters with --filter-gpu-resources=false.")
+            return ("The agent has GPUs (%s), so it is only offered to frameworks with the GPU_RESOURCES capability. "
+                            + "Add the capability, or start the masters with --filter-gpu-resources=false.")
                     .formatted(agent.resources().flattened().units(Resources.GPUS));
         }
     }

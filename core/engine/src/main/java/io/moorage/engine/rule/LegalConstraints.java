@@ -35,10 +35,10 @@ public final class LegalConstraints {
             return size <= PROGRAM_SIZE_MAX
                     ? Optional.empty()
                     : Optional.of(
-                            "An offer constraint of framework '%s' has the pattern '%s', whose size is %d, above %d. Give a simpler one."
+                            "Framework '%s' has an offer constraint whose pattern '%s' is too complex (size %d, limit %d). Use a simpler pattern."
                                     .formatted(framework.name(), regex, size, PROGRAM_SIZE_MAX));
         } catch (PatternSyntaxException malformed) {
-            return Optional.of("An offer constraint of framework '%s' has the pattern '%s', which is none: %s."
+            return Optional.of("Framework '%s' has an offer constraint with the invalid pattern '%s': %s."
                     .formatted(framework.name(), regex, malformed.getDescription()));
         }
     }

@@ -33,7 +33,7 @@ final class RegionRule implements OfferRule {
 
         @Override
         public String reason(AgentInfo agent) {
-            return "It is in %s, the masters are in region '%s'; only frameworks with the capability REGION_AWARE are offered it."
+            return "The agent is in %s and the masters are in region '%s', so it is only offered to frameworks with the REGION_AWARE capability."
                     .formatted(agent.domain().map(FaultDomain::toString).orElse("no region"), region);
         }
     }

@@ -118,13 +118,13 @@ public record AdmittedAgent(
             return Optional.of("Agent '%s' was marked gone.".formatted(id.value()));
         }
         if (standing == Standing.DOWN) {
-            return Optional.of("Agent '%s' was taken down with its machine. 'moor maintenance up %s' lets it return."
+            return Optional.of("Agent '%s' is down for maintenance. Run 'moor maintenance up %s' to bring it back."
                     .formatted(id.value(), hostname));
         }
         if (draining()) {
-            return Optional.of("Agent '%s' drains.".formatted(id.value()));
+            return Optional.of("Agent '%s' is draining.".formatted(id.value()));
         }
-        return deactivatedAt.map(at -> "Agent '%s' is %s. 'moor reactivate %s' has it offered again."
+        return deactivatedAt.map(at -> "Agent '%s' is %s. Run 'moor reactivate %s' to resume offers."
                 .formatted(id.value(), drain.isPresent() ? "drained" : "deactivated", id.value()));
     }
 

@@ -25,13 +25,13 @@ public record ClusterState(Decided decided, Live live) {
     public Optional<String> whyNotOffered(AgentId id) {
         var admitted = decided.agent(id);
         if (admitted.isEmpty()) {
-            return Optional.of("There is no agent '%s'.".formatted(id.value()));
+            return Optional.of("Agent '%s' not found.".formatted(id.value()));
         }
         if (admitted.get().standing() == AdmittedAgent.Standing.DOWN) {
             return admitted.get().withheld();
         }
         return live.agent(admitted.get()).filter(LiveAgent::connected).isEmpty()
-                ? Optional.of("Agent '%s' has no link to this master.".formatted(id.value()))
+                ? Optional.of("Agent '%s' is not connected to this master.".formatted(id.value()))
                 : admitted.get().withheld();
     }
 

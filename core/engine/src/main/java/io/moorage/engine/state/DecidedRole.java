@@ -25,7 +25,7 @@ public record DecidedRole(Role role, double weight, Quota quota, Optional<RolePr
         return weight >= WEIGHT_MIN && weight <= WEIGHT_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        "Cannot set the weight of role '%s' to %s: a weight lies between %s and %s. Give one of those."
+                        "Cannot set the weight of role '%s' to %s: the weight must be between %s and %s."
                                 .formatted(role.value(), weight, WEIGHT_MIN, WEIGHT_MAX));
     }
 

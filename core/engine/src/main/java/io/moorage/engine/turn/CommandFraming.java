@@ -40,23 +40,23 @@ final class CommandFraming {
             int version = Byte.toUnsignedInt(in.get());
             if (version > VERSION) {
                 throw new IOException(
-                        "A command of the registry has version %d, this software reads up to %d. Start the newer version again."
+                        "A registry command has version %d, but this release supports up to version %d. Run the newer release."
                                 .formatted(version, VERSION));
             }
             for (int count = in.getInt(); count > 0; count--) {
                 int length = in.getInt();
                 if (length < 0 || length > in.remaining()) {
-                    throw new IOException("A command of the registry is cut short.");
+                    throw new IOException("A registry command is truncated.");
                 }
                 var turn = new byte[length];
                 in.get(turn);
                 turns.add(turn);
             }
             if (in.hasRemaining()) {
-                throw new IOException("A command of the registry has %d bytes too many.".formatted(in.remaining()));
+                throw new IOException("A registry command has unexpected trailing data (length %d).".formatted(in.remaining()));
             }
         } catch (BufferUnderflowException e) {
-            throw new IOException("A command of the registry is cut short.", e);
+            throw new IOException("A registry command is truncated.", e);
         }
         return turns;
     }

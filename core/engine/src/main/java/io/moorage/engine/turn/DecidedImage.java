@@ -44,7 +44,7 @@ public final class DecidedImage implements CommittedImage {
             appliedIndex = index;
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Command %d of the registry cannot be read: %s".formatted(index, e.getMessage()), e);
+                    "Cannot read registry command %d: %s".formatted(index, e.getMessage()), e);
         }
     }
 

@@ -108,7 +108,7 @@ final class DecisionNotes {
             }
             var what = tasks == 0 ? "operations" : tasks == 1 ? "1 task" : tasks + " tasks";
             long refuse = accept.filters().refuse().toMillis();
-            var rest = refuse > 0 ? ", the rest to be kept away for %d ms".formatted(refuse) : "";
+            var rest = refuse > 0 ? ", unused resources filtered for %d ms".formatted(refuse) : "";
             recent.add(
                     framework,
                     new Decision(now, Kind.ACCEPTED, accept.offerIds().size(), "", what + rest, refuse));
@@ -132,7 +132,7 @@ final class DecisionNotes {
                 continue;
             }
             if (told.event() instanceof Rescind rescind) {
-                var why = ends.getOrDefault(rescind.offerId(), "it wants others now");
+                var why = ends.getOrDefault(rescind.offerId(), "the framework changed its offer requirements");
                 recent.add(told.frameworkId(), new Decision(now, Kind.RESCINDED, 1, "", why));
             } else if (told.event() instanceof Update update) {
                 var reason = update.status().reason();

@@ -62,7 +62,7 @@ public final class HazelcastGrid implements GridMember {
             return new HazelcastGrid(instance, thread, config, onEnd);
         } catch (HazelcastException | IllegalStateException | IllegalArgumentException e) {
             throw new IOException(
-                    "The grid cannot start on %s:%d: %s".formatted(config.host(), config.port(), e.getMessage()), e);
+                    "Cannot start the grid on %s:%d: %s".formatted(config.host(), config.port(), e.getMessage()), e);
         }
     }
 
@@ -75,7 +75,7 @@ public final class HazelcastGrid implements GridMember {
         pages = instance.getMap(MemberConfig.PAGES);
         instance.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleState.SHUTDOWN && !closed) {
-                onThread(() -> onEnd.accept("The grid's member ended by itself; the log before this line says why."));
+                onThread(() -> onEnd.accept("The grid member shut down unexpectedly; see earlier log messages for the cause."));
             }
         });
     }
@@ -152,7 +152,7 @@ public final class HazelcastGrid implements GridMember {
     @Override
     public void removePages(Set<String> keys) {
         for (var key : keys) {
-            asked(() -> pages.deleteAsync(key), nothing -> {}, error -> LOG.debug("A page of the grid stays.", error));
+            asked(() -> pages.deleteAsync(key), nothing -> {}, error -> LOG.debug("Cannot delete a grid page.", error));
         }
     }
 
@@ -179,7 +179,7 @@ public final class HazelcastGrid implements GridMember {
                 }
                 ring(term).destroy();
             } catch (HazelcastException | IllegalStateException e) {
-                LOG.debug("The ring of term {} stays.", term, e);
+                LOG.debug("Cannot delete the ring buffer for term {}.", term, e);
             }
         });
     }
@@ -215,7 +215,7 @@ public final class HazelcastGrid implements GridMember {
         try {
             var unused = thread.schedule(() -> run(action), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("The grid's thread has ended.", e);
+            LOG.debug("The grid thread has stopped.", e);
         }
     }
 
@@ -244,7 +244,7 @@ public final class HazelcastGrid implements GridMember {
         try {
             thread.execute(() -> run(action));
         } catch (RejectedExecutionException e) {
-            LOG.debug("The grid's thread has ended.", e);
+            LOG.debug("The grid thread has stopped.", e);
         }
     }
 
@@ -255,7 +255,7 @@ public final class HazelcastGrid implements GridMember {
         try {
             action.run();
         } catch (RuntimeException e) {
-            LOG.error("The grid's thread broke on an answer; this is a bug.", e);
+            LOG.error("The grid thread failed while handling a response; this is a bug.", e);
         }
     }
 

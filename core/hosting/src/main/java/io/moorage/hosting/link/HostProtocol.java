@@ -28,9 +28,9 @@ public final class HostProtocol {
     public static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
     public static final VersionedCodec<FromHost> FROM_HOST =
-            new VersionedCodec<>("A message of a scheduler host", VERSION, FromHost.class);
+            new VersionedCodec<>("A message from a scheduler host", VERSION, FromHost.class);
     public static final VersionedCodec<ToHost> TO_HOST =
-            new VersionedCodec<>("A message of the master to its scheduler host", VERSION, ToHost.class);
+            new VersionedCodec<>("A message from the master to a scheduler host", VERSION, ToHost.class);
 
     private HostProtocol() {}
 

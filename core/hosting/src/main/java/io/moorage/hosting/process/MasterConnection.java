@@ -60,7 +60,7 @@ final class MasterConnection implements WebSocket.Listener {
             }
             throw new LinkLostException(notReached(master, e.getCause() == null ? e : e.getCause()));
         } catch (TimeoutException e) {
-            throw new LinkLostException("%s does not answer.".formatted(master.getAuthority()));
+            throw new LinkLostException("%s is not responding.".formatted(master.getAuthority()));
         }
     }
 
@@ -76,14 +76,14 @@ final class MasterConnection implements WebSocket.Listener {
         if (cause instanceof WebSocketHandshakeException refused) {
             int status = refused.getResponse().statusCode();
             return switch (status) {
-                case 503 -> "The master at %s does not lead yet, or has no room.".formatted(master.getAuthority());
+                case 503 -> "The master at %s is not the leader yet, or has reached its connection limit.".formatted(master.getAuthority());
                 case 404 ->
-                    "What answers at %s hosts no plugins: it is no master, or an older one."
+                    "The server at %s does not accept plugin hosts: it is not a master, or its version is too old."
                             .formatted(master.getAuthority());
-                default -> "The master at %s answered %d.".formatted(master.getAuthority(), status);
+                default -> "The master at %s returned HTTP %d.".formatted(master.getAuthority(), status);
             };
         }
-        return "%s is not reached: %s.".formatted(master.getAuthority(), cause);
+        return "Cannot reach %s: %s.".formatted(master.getAuthority(), cause);
     }
 
     // ---- on the plugin's thread
@@ -92,7 +92,7 @@ final class MasterConnection implements WebSocket.Listener {
     ToHost next() throws LinkLostException, InterruptedException {
         var bytes = arrived.take();
         if (bytes.length == 0) { // a message has at least its version
-            throw new LinkLostException(lost.orElse("it was closed."));
+            throw new LinkLostException(lost.orElse("The connection was closed."));
         }
         try {
             return HostProtocol.TO_HOST.decode(bytes);
@@ -107,15 +107,15 @@ final class MasterConnection implements WebSocket.Listener {
         if (bytes.length > HostProtocol.MESSAGE_BYTES_MAX && message instanceof FromHost.Returned returned) {
             bytes = HostProtocol.FROM_HOST.encode(new FromHost.Failed(
                     returned.call(),
-                    "Its batch has %d bytes, at most %d travel to the master."
+                    "The plugin's batch is too large to send to the master: %d bytes (limit %d)."
                             .formatted(bytes.length, HostProtocol.MESSAGE_BYTES_MAX)));
         }
         try {
             open().sendBinary(ByteBuffer.wrap(bytes), true).get(SEND_MAX.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             // Why it was closed says more than that nothing can be sent, and comes on another thread.
-            drop("The master takes nothing: %s.".formatted(e.getCause() == null ? e : e.getCause()));
-            throw new LinkLostException(lost.orElse("it was closed."));
+            drop("Cannot send to the master: %s.".formatted(e.getCause() == null ? e : e.getCause()));
+            throw new LinkLostException(lost.orElse("The connection was closed."));
         }
     }
 
@@ -137,8 +137,8 @@ final class MasterConnection implements WebSocket.Listener {
 
     /** Tells the other side. */
     void close() {
-        end("This process ends.");
-        open().sendClose(WebSocket.NORMAL_CLOSURE, "The host ended.")
+        end("This process is exiting.");
+        open().sendClose(WebSocket.NORMAL_CLOSURE, "The scheduler host exited.")
                 .orTimeout(1, TimeUnit.SECONDS)
                 .whenComplete((done, error) -> open().abort());
     }
@@ -154,7 +154,7 @@ final class MasterConnection implements WebSocket.Listener {
     }
 
     private WebSocket open() {
-        return java.util.Objects.requireNonNull(socket, "not dialled");
+        return java.util.Objects.requireNonNull(socket, "not connected");
     }
 
     // ---- on the JDK's threads
@@ -163,7 +163,7 @@ final class MasterConnection implements WebSocket.Listener {
     public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
         heardNanos = System.nanoTime();
         if (parts.size() + data.remaining() > HostProtocol.MESSAGE_BYTES_MAX) {
-            end("The master sent more than %d bytes at once.".formatted(HostProtocol.MESSAGE_BYTES_MAX));
+            end("The master sent a message larger than %d bytes.".formatted(HostProtocol.MESSAGE_BYTES_MAX));
             from.abort();
             return null;
         }
@@ -194,12 +194,12 @@ final class MasterConnection implements WebSocket.Listener {
 
     @Override
     public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-        end(reason.isEmpty() ? "The master closed it." : reason);
+        end(reason.isEmpty() ? "The master closed the connection." : reason);
         return null;
     }
 
     @Override
     public void onError(WebSocket from, Throwable error) {
-        end("It broke: %s.".formatted(error));
+        end("The connection failed: %s.".formatted(error));
     }
 }

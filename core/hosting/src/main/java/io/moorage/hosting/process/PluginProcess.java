@@ -123,7 +123,7 @@ public final class PluginProcess implements AutoCloseable {
                 factory.describe(),
                 process,
                 settings.secret());
-        say.accept("Plugin '%s' %s (sha256 %s) dials %s."
+        say.accept("Plugin '%s' %s (sha256 %s) is connecting to %s."
                 .formatted(zip.id().value(), zip.version(), zip.sha256(), settings.master()));
         while (ending.getCount() > 0) {
             try {
@@ -131,10 +131,10 @@ public final class PluginProcess implements AutoCloseable {
                 if (refused.isPresent() && refused.get().permanent()) {
                     return Optional.of(refused.get().sentence());
                 }
-                refused.ifPresent(temporary -> sayOnce(temporary.sentence() + " Dialling again."));
+                refused.ifPresent(temporary -> sayOnce(temporary.sentence() + " Reconnecting."));
             } catch (LinkLostException e) {
                 if (ending.getCount() > 0) {
-                    sayOnce("Not connected: %s Dialling again.".formatted(e.getMessage()));
+                    sayOnce("Not connected: %s Reconnecting.".formatted(e.getMessage()));
                 }
             }
             awaitNextDial();
@@ -149,7 +149,7 @@ public final class PluginProcess implements AutoCloseable {
             connection.send(hello);
             return serve(connection);
         } finally {
-            connection.drop("It is done with.");
+            connection.drop("The connection is no longer needed.");
             current = null;
         }
     }
@@ -161,7 +161,7 @@ public final class PluginProcess implements AutoCloseable {
                 case ToHost.Welcome welcome -> {
                     pause = PAUSE_MIN;
                     lastSaid = "";
-                    say.accept("Connected: the master (%s) hosts plugin '%s' from here."
+                    say.accept("Connected to the master (%s); hosting plugin '%s' in this process."
                             .formatted(welcome.masterVersion(), zip.id().value()));
                 }
                 case ToHost.Refused refused -> {
@@ -197,13 +197,13 @@ public final class PluginProcess implements AutoCloseable {
                 if (connection == null || connection.lost().isEmpty()) {
                     lostNanos = 0;
                     if (connection != null && connection.silentFor(HostProtocol.SILENCE_MAX)) {
-                        connection.drop("The master said nothing for %s.".formatted(HostProtocol.SILENCE_MAX));
+                        connection.drop("No message from the master for %s.".formatted(HostProtocol.SILENCE_MAX));
                     }
                 } else if (lostNanos == 0) {
                     lostNanos = System.nanoTime();
                 } else if (System.nanoTime() - lostNanos > STUCK_MAX.toNanos()) {
                     say.accept(
-                            "The link is lost (%s), and a callback of plugin '%s' does not return: this process ends."
+                            "The connection was lost (%s) and plugin '%s' is stuck in a callback; exiting."
                                     .formatted(connection.lost().get(), zip.id().value()));
                     onStuck.run();
                     return;

@@ -69,18 +69,18 @@ public final class AgentFiles {
         var session = sessions.apply(agentId);
         if (session.isEmpty()) {
             return Future.failedFuture(new AgentFilesException(
-                    "Agent '%s' is not connected; its files cannot be read now.".formatted(agentId.value()), false));
+                    "Cannot read files on agent '%s': the agent is not connected.".formatted(agentId.value()), false));
         }
         if (pending.size() >= PENDING_MAX) {
             return Future.failedFuture(
-                    new AgentFilesException("%d reads of files are under way.".formatted(PENDING_MAX), true));
+                    new AgentFilesException("Too many concurrent file reads (limit %d).".formatted(PENDING_MAX), true));
         }
         long id = numbers.incrementAndGet();
         var entry = new Pending(session.get().number(), Promise.promise());
         pending.put(id, entry);
         session.get().send(question.apply(id));
         long timer = vertx.setTimer(
-                timeout.toMillis(), t -> fail(id, "Agent '%s' did not answer in time.".formatted(agentId.value())));
+                timeout.toMillis(), t -> fail(id, "Timed out waiting for agent '%s'.".formatted(agentId.value())));
         return entry.answer().future().onComplete(done -> vertx.cancelTimer(timer));
     }
 
@@ -95,7 +95,7 @@ public final class AgentFiles {
     void closed(long session) {
         pending.forEach((id, entry) -> {
             if (entry.session() == session) {
-                fail(id, "The agent's link was closed.");
+                fail(id, "The connection to the agent was closed.");
             }
         });
     }

@@ -24,7 +24,7 @@ public record AgentLinkConfig(Duration pingInterval, int pingsMissedMax, Duratio
     public AgentLinkConfig {
         if (pingInterval.toMillis() < 10 || pingsMissedMax < 2 || fileTimeout.toMillis() < 1) {
             throw new IllegalArgumentException(
-                    "A link cannot be kept with a ping every %s, %d missed pings and %s for a file. Ping every 10 ms or less often, and allow 2 missed pings or more and 1 ms or more for a file."
+                    "Invalid agent connection settings: ping interval %s, missed ping limit %d, file timeout %s. The minimums are 10 ms, 2 and 1 ms."
                             .formatted(pingInterval, pingsMissedMax, fileTimeout));
         }
     }

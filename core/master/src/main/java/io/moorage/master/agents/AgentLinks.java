@@ -58,7 +58,7 @@ public final class AgentLinks {
     public void accept(ServerWebSocket socket, Optional<String> identity) {
         var now = epoch;
         if (now.isEmpty()) {
-            socket.close((short) 1013, "This master does not lead; dial again.");
+            socket.close((short) 1013, "This master is not the leader; reconnect.");
             return;
         }
         long number = numbers.incrementAndGet();
@@ -66,7 +66,7 @@ public final class AgentLinks {
         sessions.put(number, session);
         session.start();
         if (!epoch.equals(now)) {
-            session.close("This master does not lead any more.");
+            session.close("This master is no longer the leader.");
         }
     }
 
@@ -79,7 +79,7 @@ public final class AgentLinks {
     public void ended() {
         epoch = Optional.empty();
         byAgent.clear();
-        sessions.values().forEach(session -> session.close("This master does not lead any more."));
+        sessions.values().forEach(session -> session.close("This master is no longer the leader."));
     }
 
     /** On the loop. Void if the link is closed. */
@@ -118,7 +118,7 @@ public final class AgentLinks {
         sessions.remove(session.number());
         session.agentId().ifPresent(agentId -> {
             byAgent.remove(agentId, session);
-            LOG.info("The link of agent '{}' is closed: {}", agentId.value(), reason);
+            LOG.info("Agent '{}' disconnected: {}", agentId.value(), reason);
         });
         files.closed(session.number());
     }

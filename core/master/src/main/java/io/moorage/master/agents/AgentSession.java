@@ -62,7 +62,7 @@ final class AgentSession {
     private final AgentPulse pulse;
     private boolean reading = true;
     private boolean ending;
-    private String closeReason = "the agent closed it";
+    private String closeReason = "the agent closed the connection";
     private Stage stage = Stage.EXPECTS_HELLO;
     private volatile Optional<AgentId> agentId = Optional.empty();
 
@@ -87,7 +87,7 @@ final class AgentSession {
     void start() {
         long timer = links.vertx().setPeriodic(links.config().pingInterval().toMillis(), tick -> keepAlive());
         socket.binaryMessageHandler(this::receive);
-        socket.textMessageHandler(text -> violate("A link carries binary frames only."));
+        socket.textMessageHandler(text -> violate("Only binary frames are supported."));
         socket.exceptionHandler(this::failed);
         socket.closeHandler(nothing -> {
             links.vertx().cancelTimer(timer);
@@ -105,7 +105,7 @@ final class AgentSession {
         if (error instanceof HttpClosedException) {
             closeReason = String.valueOf(error.getMessage());
         } else {
-            violate("The link is broken: %s".formatted(error.getMessage()));
+            violate("The connection failed: %s".formatted(error.getMessage()));
         }
     }
 
@@ -134,7 +134,7 @@ final class AgentSession {
     /** From any thread. What a peer does not read is bounded: beyond it the link is closed. */
     void send(ToAgent message) {
         if (outboundMessages.incrementAndGet() > AgentLinkConfig.OUTBOUND_MESSAGES_MAX) {
-            close("The agent does not read: %d messages wait for it.".formatted(AgentLinkConfig.OUTBOUND_MESSAGES_MAX));
+            close("The agent is not keeping up: %d messages are queued.".formatted(AgentLinkConfig.OUTBOUND_MESSAGES_MAX));
             return;
         }
         outbound.add(message);
@@ -169,7 +169,7 @@ final class AgentSession {
         var frame = new Frame(LinkProtocol.VERSION, order.next(), order.received(), Optional.of(epoch), message);
         var bytes = FRAMES.encode(frame);
         if (bytes.length > LinkProtocol.FRAME_BYTES_MAX) {
-            violate("A %s for the agent has %d bytes, a frame holds at most %d."
+            violate("Cannot send %s to the agent: the message is %d bytes, and the frame limit is %d."
                     .formatted(message.getClass().getSimpleName(), bytes.length, LinkProtocol.FRAME_BYTES_MAX));
             return;
         }
@@ -178,7 +178,7 @@ final class AgentSession {
         }
         outboundBytes += bytes.length;
         if (outboundBytes > AgentLinkConfig.OUTBOUND_BYTES_MAX) {
-            abort("The agent does not read: %d bytes wait for it.".formatted(outboundBytes));
+            abort("The agent is not keeping up: %d bytes are queued.".formatted(outboundBytes));
             return;
         }
         socket.writeBinaryMessage(Buffer.buffer(bytes)).onComplete(done -> {
@@ -200,7 +200,7 @@ final class AgentSession {
         closeReason = sentence;
         // The peer may be a host that is dead, whose connection is given up only after a while.
         tellLoopOfClose();
-        LOG.info("Closing link {}: {}", number, sentence);
+        LOG.info("Closing agent connection {}: {}", number, sentence);
         socket.close(POLICY_VIOLATION, shortened(sentence));
         // A peer that does not read never sees the close; its connection must end all the same.
         links.vertx().setTimer(1_000, timer -> abort(sentence));
@@ -224,7 +224,7 @@ final class AgentSession {
             return;
         }
         if (pulse.missed() >= links.config().pingsMissedMax()) {
-            violate("The agent is silent: it missed %d pings in a row.".formatted(pulse.missed()));
+            violate("The agent is not responding: it missed %d pings in a row.".formatted(pulse.missed()));
         } else if (stage == Stage.REGISTERED) {
             send(new ToAgent.Ping(++pings));
         }
@@ -247,7 +247,7 @@ final class AgentSession {
             case DROP_DUPLICATE -> {}
             case CLOSE_GAP -> violate("A frame is missing before number %d.".formatted(frame.sequence()));
             case CLOSE_VERSION ->
-                violate("Frames of version %d are not understood, only %d to %d."
+                violate("Unsupported frame version %d; expected %d to %d."
                         .formatted(frame.version(), LinkProtocol.VERSION_MIN, LinkProtocol.VERSION));
         }
     }
@@ -258,12 +258,12 @@ final class AgentSession {
             switch (frame.message()) {
                 case ToMaster message -> understand(message);
                 case ToAgent message ->
-                    violate("Only a master says '%s'."
+                    violate("Only a master can send '%s'."
                             .formatted(message.getClass().getSimpleName()));
-                case null -> violate("A frame without a message.");
+                case null -> violate("Received a frame without a message.");
             }
         } catch (NullPointerException e) {
-            violate("A frame lacks a field that its message needs.");
+            violate("Received a frame with a required field missing.");
         }
     }
 
@@ -284,13 +284,13 @@ final class AgentSession {
 
     private void hello(ToMaster.Hello hello) {
         if (stage != Stage.EXPECTS_HELLO) {
-            violate("A second hello on one link.");
+            violate("Received a second hello on the same connection.");
             return;
         }
         int spoken = hello.protocolVersion();
         if (spoken < LinkProtocol.VERSION_MIN || spoken > LinkProtocol.VERSION) {
             var sentence =
-                    "This master speaks versions %d to %d of the link, the agent speaks %d. Upgrade the older one."
+                    "This master supports protocol versions %d to %d, but the agent uses version %d. Upgrade whichever is older."
                             .formatted(LinkProtocol.VERSION_MIN, LinkProtocol.VERSION, spoken);
             send(new ToAgent.Refused(sentence, true));
             close(sentence);
@@ -302,7 +302,7 @@ final class AgentSession {
 
     private void register(ToMaster.Register register) {
         if (stage != Stage.EXPECTS_REGISTER) {
-            violate("A link begins with one hello and one registration, or another once the agent has its id.");
+            violate("Unexpected registration: an agent must send one hello and one registration, and can only register again once it has an ID.");
             return;
         }
         var problem = RegistrationCheck.problem(register);
@@ -317,7 +317,7 @@ final class AgentSession {
 
     private void updates(ToMaster.StatusUpdates updates) {
         if (updates.updates().size() > LinkProtocol.UPDATES_MAX) {
-            violate("A frame has %d updates, at most %d are allowed."
+            violate("Too many updates in one frame: %d (limit %d)."
                     .formatted(updates.updates().size(), LinkProtocol.UPDATES_MAX));
             return;
         }
@@ -326,7 +326,7 @@ final class AgentSession {
     }
 
     private void registered(java.util.function.Consumer<AgentId> action) {
-        agentId.ifPresentOrElse(action, () -> violate("Nothing is told before the agent is registered."));
+        agentId.ifPresentOrElse(action, () -> violate("The agent must register before sending other messages."));
     }
 
     private void submit(Command command) {

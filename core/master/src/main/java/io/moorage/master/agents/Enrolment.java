@@ -63,7 +63,7 @@ public final class Enrolment {
         return take(token, decided, now)
                 .map(name -> issue(key, name, address, now))
                 .orElseGet(() -> Answer.no(
-                        "The token let %d join, as many as it was made for. Make another: 'moor cluster token'."
+                        "The join token has reached its usage limit of %d. Create a new one with 'moor cluster token'."
                                 .formatted(token.uses())));
     }
 
@@ -106,7 +106,7 @@ public final class Enrolment {
                     .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(base64)));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "The public key is none: give one of the curve P-256, as X.509 has it, in base64.", e);
+                    "Invalid public key: expected a base64-encoded P-256 key in X.509 format.", e);
         }
     }
 }

@@ -93,13 +93,13 @@ public final class MasterGrid implements AutoCloseable {
             retry = RETRY_MIN;
             phase = Phase.RUNNING;
             reason = "";
-            LOG.info("The grid runs on port {}.", started.listensOn());
+            LOG.info("The grid is listening on port {}.", started.listensOn());
             write();
         } catch (IOException e) {
             failed(known, String.valueOf(e.getMessage()));
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("The grid broke at its start; this is a bug.", e);
-            failed(known, "The grid broke at its start: %s.".formatted(e));
+            LOG.error("Hazelcast failed to start; this is a bug.", e);
+            failed(known, "Hazelcast failed to start: %s.".formatted(e));
         }
     }
 
@@ -108,7 +108,7 @@ public final class MasterGrid implements AutoCloseable {
         failures.incrementAndGet();
         phase = Phase.FAILED;
         reason = why;
-        LOG.warn("{} The master goes on without it and tries again in {} s.", why, retry.toSeconds());
+        LOG.warn("{} Continuing without the grid; retrying in {} s.", why, retry.toSeconds());
         if (!closed) {
             var unused = thread.schedule(() -> tryStart(known), retry.toMillis(), TimeUnit.MILLISECONDS);
             var doubled = retry.multipliedBy(2);
@@ -221,7 +221,7 @@ public final class MasterGrid implements AutoCloseable {
                     }
                 }
             } catch (CodecException e) {
-                LOG.error("The ring of term {} holds what this master did not write.", term, e);
+                LOG.error("The ring buffer for term {} contains entries that this master did not write.", term, e);
             }
         }
         return following;
@@ -290,7 +290,7 @@ public final class MasterGrid implements AutoCloseable {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("The grid does not end; its threads end with the process.");
+                LOG.warn("The grid did not shut down; its threads will stop when the process exits.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -42,7 +42,7 @@ final class AccessRoute {
      */
     void handle(RoutingContext context) {
         if (!loop.published().leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         var caller = Caller.of(context);

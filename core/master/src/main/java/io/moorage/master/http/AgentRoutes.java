@@ -78,7 +78,7 @@ final class AgentRoutes {
     private void drain(RoutingContext context) {
         JsonBody.read(vertx, context, Set.of(DrainJson.MAX_GRACE_PERIOD, DrainJson.MARK_GONE), body -> {
             if (!(body.getValue(DrainJson.MARK_GONE, false) instanceof Boolean markGone)) {
-                throw new IllegalArgumentException("'%s' is true or false.".formatted(DrainJson.MARK_GONE));
+                throw new IllegalArgumentException("'%s' must be true or false.".formatted(DrainJson.MARK_GONE));
             }
             var config = new DrainConfig(grace(body), markGone);
             tickets.submit(context, ticket -> new Command.DrainAgent(ticket, id(context), config));
@@ -93,7 +93,7 @@ final class AgentRoutes {
         if (given instanceof Number seconds && Math.abs(seconds.doubleValue()) <= Integer.MAX_VALUE) {
             return Optional.of(Duration.ofMillis(Math.round(seconds.doubleValue() * 1000)));
         }
-        throw new IllegalArgumentException("'%s' is to be a number of seconds.".formatted(DrainJson.MAX_GRACE_PERIOD));
+        throw new IllegalArgumentException("'%s' must be a number of seconds.".formatted(DrainJson.MAX_GRACE_PERIOD));
     }
 
     private void convert(
@@ -106,7 +106,7 @@ final class AgentRoutes {
                 .handler(context -> JsonBody.read(vertx, context, Set.of(field), body -> {
                     if (!(body.getValue(field) instanceof JsonArray array)) {
                         throw new IllegalArgumentException(
-                                "'%s' is a list of resources as Mesos' JSON has them.".formatted(field));
+                                "'%s' must be a list of resources in Mesos JSON format.".formatted(field));
                     }
                     var permissions = visible.authority().permissions(Caller.of(context));
                     var named = OperationAccess.by(
@@ -129,10 +129,10 @@ final class AgentRoutes {
                 .handler(context -> JsonBody.read(vertx, context, Set.of(VOLUME, amount), body -> {
                     if (!(body.getValue(VOLUME) instanceof JsonObject volume)) {
                         throw new IllegalArgumentException(
-                                "'%s' is a disk with a volume as Mesos' JSON has it.".formatted(VOLUME));
+                                "'%s' must be a disk resource with a volume, in Mesos JSON format.".formatted(VOLUME));
                     }
                     if (!(body.getValue(amount) instanceof Number mib) || !(mib.doubleValue() > 0)) {
-                        throw new IllegalArgumentException("'%s' is a number of MiB above 0.".formatted(amount));
+                        throw new IllegalArgumentException("'%s' must be a positive number of MiB.".formatted(amount));
                     }
                     var named = change.apply(only(volume), Scalar.of(mib.doubleValue()));
                     tickets.submit(context, ticket -> new Command.ConvertResources(ticket, id(context), named));
@@ -151,7 +151,7 @@ final class AgentRoutes {
 
     private void list(RoutingContext context) {
         if (!visible.to(context).leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         var state = visible.to(context).state();
@@ -171,7 +171,7 @@ final class AgentRoutes {
                         () -> Answers.refuse(
                                 context,
                                 404,
-                                "There is no agent '%s'. List the agents to see which there are."
+                                "Agent '%s' not found. Run 'moor agents' to list agents."
                                         .formatted(id(context).value())));
     }
 

@@ -8,7 +8,7 @@ import io.vertx.ext.web.RoutingContext;
 final class Answers {
     static final String JSON = "application/json";
 
-    static final String UNKNOWN = " Whether it took effect is unknown; look before you try again.";
+    static final String UNKNOWN = " The request may or may not have taken effect; check before retrying.";
 
     private Answers() {}
 

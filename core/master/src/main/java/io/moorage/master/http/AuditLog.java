@@ -135,10 +135,10 @@ public final class AuditLog implements AutoCloseable {
                 return line;
             });
         } catch (RejectedExecutionException closed) {
-            written = Future.failedFuture(new IOException("the master is ending", closed));
+            written = Future.failedFuture(new IOException("the master is shutting down", closed));
         }
         return written.onFailure(
-                broken -> LOG.error("The audit log cannot be written ({}), and lacks: {}", broken.getMessage(), line));
+                broken -> LOG.error("Cannot write to the audit log ({}). Missing entry: {}", broken.getMessage(), line));
     }
 
     /** After Vert.x, whose threads write. */

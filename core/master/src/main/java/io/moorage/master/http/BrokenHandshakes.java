@@ -16,7 +16,7 @@ final class BrokenHandshakes {
         long last = told.get();
         long now = System.nanoTime();
         if (now - last >= APART_NANOS && told.compareAndSet(last, now)) {
-            LOG.info("A connection ended before its first request: {}", error.getMessage());
+            LOG.info("A connection closed before its first request: {}", error.getMessage());
         }
     }
 }

@@ -85,7 +85,7 @@ final class ClusterRoutes {
     /** The body is not for the audit log: a token may be good for more than one. */
     private void answer(RoutingContext context, BiFunction<JsonObject, Instant, Enrolment.Answer> question) {
         if (!loop.published().leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         BoundedBody.read(
@@ -104,7 +104,7 @@ final class ClusterRoutes {
                                         () -> Answers.refuse(context, 403, answer.problem())))
                         .onFailure(error -> {
                             if (error instanceof DecodeException || error instanceof ClassCastException) {
-                                Answers.refuse(context, 400, "The body is no JSON object of texts.");
+                                Answers.refuse(context, 400, "The request body must be a JSON object with string values.");
                             } else {
                                 context.fail(error);
                             }
@@ -114,7 +114,7 @@ final class ClusterRoutes {
     private static String text(JsonObject body, String field) {
         var text = body.getString(field);
         if (text == null) {
-            throw new IllegalArgumentException("The body lacks '%s'.".formatted(field));
+            throw new IllegalArgumentException("The request body is missing '%s'.".formatted(field));
         }
         return text;
     }

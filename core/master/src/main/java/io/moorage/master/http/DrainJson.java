@@ -33,8 +33,8 @@ final class DrainJson {
                                 task -> task.latest().terminal())
                         .thenComparing(task -> task.key().taskId().value()))
                 .map(task -> (task.latest().terminal()
-                                ? "framework '%s' to acknowledge the end of task '%s'"
-                                : "framework '%s', whose task '%s' has not ended")
+                                ? "framework '%s' to acknowledge the terminal status of task '%s'"
+                                : "framework '%s', whose task '%s' has not terminated")
                         .formatted(
                                 task.key().frameworkId().value(),
                                 task.key().taskId().value()));

@@ -47,7 +47,7 @@ final class EventArchive {
                 }
             }
         } catch (CodecException e) {
-            LOG.error("The ring holds changes that this master did not write.", e);
+            LOG.error("The ring buffer contains changes that this master did not write.", e);
             return Optional.empty();
         }
         var last = entries.get(entries.size() - 1);

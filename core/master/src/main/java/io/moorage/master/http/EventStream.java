@@ -168,7 +168,7 @@ final class EventStream {
     }
 
     private void cutOff() {
-        LOG.info("A reader of events at {} fell behind and is cut off.", position);
+        LOG.info("Disconnecting an event stream client that fell behind at {}.", position);
         end();
         response.reset();
     }

@@ -67,6 +67,6 @@ final class ExplainRoutes {
         } catch (NumberFormatException e) {
             // said below
         }
-        throw new IllegalArgumentException("'%s' is to be a number of 0 or more.".formatted(name));
+        throw new IllegalArgumentException("'%s' must be a non-negative number.".formatted(name));
     }
 }

@@ -84,7 +84,7 @@ final class FileRoutes {
     private void follow(RoutingContext context, Place place, long offset) {
         if (followers.incrementAndGet() > FOLLOWERS_MAX) {
             followers.decrementAndGet();
-            Answers.later(context, "%d files are followed already.".formatted(FOLLOWERS_MAX));
+            Answers.later(context, "Too many files are being followed (limit %d).".formatted(FOLLOWERS_MAX));
             return;
         }
         boolean sse = String.valueOf(context.request().getHeader("accept")).contains("text/event-stream");
@@ -122,7 +122,7 @@ final class FileRoutes {
         if (error instanceof AgentFiles.AgentFilesException known) {
             Answers.later(response, String.valueOf(known.getMessage()));
         } else {
-            Answers.message(response, 502, "The agent gave an answer that does not belong to the question.");
+            Answers.message(response, 502, "The agent's response does not match the request.");
         }
     }
 
@@ -131,13 +131,13 @@ final class FileRoutes {
         var taskId = new TaskId(context.pathParam("taskId"));
         var path = Optional.ofNullable(context.request().getParam("path")).orElse("");
         if (path.length() > PATH_LENGTH_MAX || path.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("A path has at most %d characters.".formatted(PATH_LENGTH_MAX));
+            throw new IllegalArgumentException("The path must be at most %d characters long.".formatted(PATH_LENGTH_MAX));
         }
         if (!authority.sandbox(Caller.of(context), frameworkId)) {
             Answers.refuse(
                     context,
                     403,
-                    "You may not see files of tasks of framework '%s'. Whoever keeps the master's access control lists can change that."
+                    "You are not authorized to read task files of framework '%s'. Ask an administrator to update the master's ACLs."
                             .formatted(frameworkId.value()));
             return Optional.empty();
         }
@@ -146,7 +146,7 @@ final class FileRoutes {
             Answers.refuse(
                     context,
                     404,
-                    "Task '%s' of framework '%s' is on no agent now. If it has ended, name the agent that ran it with ?agent=ID."
+                    "Task '%s' of framework '%s' is not on any agent. If it has terminated, specify the agent that ran it with ?agent=ID."
                             .formatted(taskId.value(), frameworkId.value()));
         }
         return agentId.map(agent -> new Place(agent, frameworkId, taskId, path));
@@ -169,7 +169,7 @@ final class FileRoutes {
             return otherwise;
         }
         if (!text.matches("[0-9]{1,18}")) {
-            throw new IllegalArgumentException("'%s' is a whole number from 0 on.".formatted(name));
+            throw new IllegalArgumentException("'%s' must be a non-negative integer.".formatted(name));
         }
         return Math.min(Long.parseLong(text), max);
     }

@@ -34,7 +34,7 @@ public final class ForeignNames {
     }
 
     private static String sentence(HttpServerRequest request, String host) {
-        return "'%s' is not what this master is called, and a page that had its own name lead here would ask like this. Ask by address, such as http://%s, or name it at the start: --http-names %s."
+        return "'%s' is not a known hostname of this master; the request was rejected to prevent DNS rebinding. Use an IP address, such as http://%s, or start the master with --http-names %s."
                 .formatted(host, request.localAddress(), HostNames.bare(host));
     }
 }

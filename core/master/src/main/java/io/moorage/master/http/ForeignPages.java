@@ -20,7 +20,7 @@ final class ForeignPages {
             Answers.refuse(
                     context,
                     403,
-                    "A page of '%s' may not change anything here. Ask from this master's own page, or with a tool."
+                    "Cross-origin requests from '%s' cannot make changes. Use this master's web UI or a command-line client."
                             .formatted(origin));
             return;
         }

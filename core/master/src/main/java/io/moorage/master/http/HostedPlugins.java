@@ -54,8 +54,8 @@ final class HostedPlugins {
             Answers.refuse(
                     context,
                     403,
-                    "'%s' may not change which plugins run. Whoever keeps the master's access control lists can change that."
-                            .formatted(caller.principal().orElse("anybody")));
+                    "'%s' is not authorized to manage plugins. Ask an administrator to update the master's ACLs."
+                            .formatted(caller.principal().orElse("anonymous")));
         }
     }
 
@@ -96,7 +96,7 @@ final class HostedPlugins {
                 Answers.refuse(
                         context,
                         400,
-                        "The body is {\"file\": NAME, \"sha256\": DIGITS}: a zip in the master's DATA/plugins and its SHA-256.");
+                        "The request body must be {\"file\": NAME, \"sha256\": DIGITS}, giving a zip in the master's DATA/plugins and its SHA-256.");
             }
         });
     }
@@ -109,7 +109,7 @@ final class HostedPlugins {
         var id = new PluginId(context.pathParam("id"));
         JsonBody.read(vertx, context, Set.of(OUT_OF_PROCESS), body -> {
             if (!(body.getValue(OUT_OF_PROCESS, false) instanceof Boolean outOfProcess)) {
-                Answers.refuse(context, 400, "'out_of_process' is true or false.");
+                Answers.refuse(context, 400, "'out_of_process' must be true or false.");
             } else {
                 answer(
                         context,
@@ -136,8 +136,8 @@ final class HostedPlugins {
     private static void refuse(RoutingContext context, Throwable error) {
         var cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         if (!(cause instanceof PluginActionException refused)) {
-            LOG.error("A change of plugins failed.", cause);
-            Answers.refuse(context, 500, "The master failed on this request; its log says more.");
+            LOG.error("A plugin operation failed.", cause);
+            Answers.refuse(context, 500, "Internal error. See the master log for details.");
             return;
         }
         var sentence = String.valueOf(refused.getMessage());

@@ -41,20 +41,20 @@ public record HttpConfig(String host, int port, boolean insecureListen, Set<Stri
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
         if (host.isBlank()) {
-            throw new IllegalArgumentException("The host to listen on is empty; 127.0.0.1 is the default.");
+            throw new IllegalArgumentException("The listen address must not be empty; the default is 127.0.0.1.");
         }
         if (port < 0 || port > PORT_MAX) {
             throw new IllegalArgumentException(
-                    "The port of HTTP is %d; it lies between 0 (any) and %d.".formatted(port, PORT_MAX));
+                    "Invalid HTTP port %d: must be between 0 (any free port) and %d.".formatted(port, PORT_MAX));
         }
         if (names.size() > NAMES_MAX) {
             throw new IllegalArgumentException(
-                    "%d names were given for one master; %d are enough.".formatted(names.size(), NAMES_MAX));
+                    "Too many hostnames for one master: %d (limit %d).".formatted(names.size(), NAMES_MAX));
         }
         for (var name : names) {
             if (!NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(
-                        "'%s' is no name of a host. Give it as 'moor.example.org', without scheme and port."
+                        "'%s' is not a valid hostname. Use a name such as 'moor.example.org', without a scheme or port."
                                 .formatted(name));
             }
         }
@@ -129,7 +129,7 @@ public record HttpConfig(String host, int port, boolean insecureListen, Set<Stri
     public void refuseUnlessInsecure() throws IOException {
         if (reachableByOthers() && !insecureListen) {
             throw new IOException(
-                    "Refusing to listen on '%s' without a cluster secret: nobody would be asked who they are, and whoever reaches it could run anything here. Make a secret by 'moor cluster init' and give it by --cluster-secret, or listen on 127.0.0.1. Where the network is closed, --insecure-listen allows it."
+                    "Refusing to listen on '%s' without a cluster secret: anyone who can reach it could run arbitrary commands without authentication. Create a secret with 'moor cluster init' and pass it with --cluster-secret, or listen on 127.0.0.1. On a trusted network, override this check with --insecure-listen."
                             .formatted(host));
         }
     }

@@ -69,7 +69,7 @@ public final class HttpEndpoint {
             return new HttpEndpoint(listen(vertx, options, router));
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
-                    "Cannot listen on port %d of '%s': %s. Stop the process that listens there, or configure another port."
+                    "Cannot listen on port %d of '%s': %s. Stop the process that is using the port, or configure another port."
                             .formatted(
                                     config.port(),
                                     config.host(),

@@ -34,14 +34,14 @@ final class JsonBody {
                     Answers.refuse(
                             context,
                             400,
-                            "The body's field '%s' is not known; these are: %s."
+                            "Unknown field '%s' in the request body. Valid fields: %s."
                                     .formatted(other.get(), String.join(", ", new TreeSet<>(known))));
                 } else {
                     AuditLog.asked(context, body);
                     reader.accept(body);
                 }
             } catch (DecodeException | ClassCastException e) {
-                Answers.refuse(context, 400, "The body is no JSON object.");
+                Answers.refuse(context, 400, "The request body must be a JSON object.");
             } catch (IllegalArgumentException refused) {
                 Answers.refuse(context, 400, String.valueOf(refused.getMessage()));
             }

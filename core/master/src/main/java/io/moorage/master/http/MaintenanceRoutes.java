@@ -62,7 +62,7 @@ final class MaintenanceRoutes {
                 .handler(context -> JsonBody.read(vertx, context, BYTES_MAX, Set.of(MACHINES), body -> {
                     var machines = machines(body);
                     if (machines.isEmpty()) {
-                        throw new IllegalArgumentException("'%s' names no machine.".formatted(MACHINES));
+                        throw new IllegalArgumentException("'%s' must list at least one machine.".formatted(MACHINES));
                     }
                     tickets.submit(context, ticket -> command.apply(ticket, machines));
                 }));
@@ -90,7 +90,7 @@ final class MaintenanceRoutes {
                 // said below
             }
         }
-        throw new IllegalArgumentException("'%s' is a time such as 2026-01-31T22:00:00Z.".formatted(START));
+        throw new IllegalArgumentException("'%s' must be a timestamp such as 2026-01-31T22:00:00Z.".formatted(START));
     }
 
     private static Optional<Duration> duration(JsonObject json) {
@@ -101,7 +101,7 @@ final class MaintenanceRoutes {
         if (given instanceof Number seconds && Math.abs(seconds.doubleValue()) <= Integer.MAX_VALUE) {
             return Optional.of(Duration.ofMillis(Math.round(seconds.doubleValue() * 1000)));
         }
-        throw new IllegalArgumentException("'%s' is to be a number of seconds.".formatted(DURATION));
+        throw new IllegalArgumentException("'%s' must be a number of seconds.".formatted(DURATION));
     }
 
     private static List<MachineId> machines(JsonObject json) {
@@ -118,14 +118,14 @@ final class MaintenanceRoutes {
         if (given == null || given instanceof String) {
             return Optional.ofNullable((String) given);
         }
-        throw new IllegalArgumentException("'%s' is a text.".formatted(field));
+        throw new IllegalArgumentException("'%s' must be a string.".formatted(field));
     }
 
     private static List<JsonObject> objects(JsonObject json, String field) {
         if (json.getValue(field) instanceof JsonArray array && array.stream().allMatch(JsonObject.class::isInstance)) {
             return array.stream().map(JsonObject.class::cast).toList();
         }
-        throw new IllegalArgumentException("'%s' is a list of objects.".formatted(field));
+        throw new IllegalArgumentException("'%s' must be a list of objects.".formatted(field));
     }
 
     private static void requireKnown(JsonObject json, Set<String> known) {
@@ -133,7 +133,7 @@ final class MaintenanceRoutes {
                 .filter(name -> !known.contains(name))
                 .findFirst()
                 .ifPresent(other -> {
-                    throw new IllegalArgumentException("The field '%s' is not known; these are: %s."
+                    throw new IllegalArgumentException("Unknown field '%s'. Valid fields: %s."
                             .formatted(other, known.stream().sorted().collect(Collectors.joining(", "))));
                 });
     }
@@ -141,7 +141,7 @@ final class MaintenanceRoutes {
     private void answer(RoutingContext context, Function<ClusterState, JsonObject> json) {
         var published = visible.to(context);
         if (!published.leads()) {
-            Answers.later(context.response(), "This master does not lead.");
+            Answers.later(context.response(), "This master is not the leader.");
             return;
         }
         Answers.json(context.response(), 200, json.apply(published.state()));

@@ -37,27 +37,27 @@ final class MetricsText {
         metrics.quotas(loop);
         plugins.allocator().ifPresent(metrics::allocator);
         metrics.grid(grid);
-        metrics.gauge("moorage_event_streams", "Readers of the event stream.", events.followers());
-        metrics.gauge("moorage_plugin_requests", "Requests that wait for a plugin.", responses.count());
+        metrics.gauge("moorage_event_streams", "Connected event stream clients.", events.followers());
+        metrics.gauge("moorage_plugin_requests", "HTTP requests waiting for a plugin response.", responses.count());
         metrics.process();
         return metrics.text.toString();
     }
 
     private void loop(MasterLoop loop) {
         var statistics = loop.statistics();
-        counter("moorage_turns_total", "Turns released.", statistics.turns().get());
+        counter("moorage_turns_total", "Turns (batches of state changes) published.", statistics.turns().get());
         counter(
                 "moorage_preempted_tasks_total",
-                "Tasks ended for a role that lacks some of its guarantee.",
+                "Tasks preempted to meet a role's guarantee.",
                 statistics.preempted().get());
         counter(
                 "moorage_commits_total",
                 "Commands committed.",
                 statistics.commits().count());
-        quantiles("moorage_loop_lag_seconds", "From a message's arrival to its handling.", statistics.lag());
-        quantiles("moorage_commit_seconds", "From an append to its commit.", statistics.commits());
-        gauge("moorage_parked_turns", "Turns that wait for their commit.", statistics.parkedTurns());
-        head("moorage_mailbox_depth", "gauge", "Messages that wait for the loop.");
+        quantiles("moorage_loop_lag_seconds", "Time that messages wait before the main loop handles them.", statistics.lag());
+        quantiles("moorage_commit_seconds", "Time from registry append to commit.", statistics.commits());
+        gauge("moorage_parked_turns", "Turns waiting to be committed.", statistics.parkedTurns());
+        head("moorage_mailbox_depth", "gauge", "Messages queued for the main loop.");
         for (var lane : Lane.values()) {
             sample(
                     "moorage_mailbox_depth{lane=\"%s\"}".formatted(lane.name().toLowerCase(Locale.ROOT)),
@@ -67,7 +67,7 @@ final class MetricsText {
 
     private void cluster(MasterLoop loop) {
         var published = loop.published();
-        gauge("moorage_leads", "1 while this master leads.", published.leads() ? 1 : 0);
+        gauge("moorage_leads", "1 if this master is the leader, otherwise 0.", published.leads() ? 1 : 0);
         var live = published.state().live();
         var byState = new EnumMap<TaskState, Integer>(TaskState.class);
         int connected = 0;
@@ -77,25 +77,25 @@ final class MetricsText {
                 agent.tasks().values().forEach(task -> byState.merge(task.latest(), 1, Integer::sum));
             }
         }
-        gauge("moorage_agents_connected", "Agents with a link.", connected);
+        gauge("moorage_agents_connected", "Connected agents.", connected);
         var admitted = published.state().decided().agents().values();
         gauge(
                 "moorage_agents_admitted",
-                "Agents in the registry that are not gone.",
+                "Agents in the registry that are not marked gone.",
                 admitted.stream().filter(agent -> !agent.gone()).count());
         gauge(
                 "moorage_agents_withheld",
-                "Agents of which an operator has nothing offered: deactivated, draining or drained.",
+                "Agents excluded from offers because they are deactivated, draining or drained.",
                 admitted.stream()
                         .filter(agent -> agent.deactivatedAt().isPresent())
                         .count());
         gauge(
                 "moorage_frameworks_connected",
-                "Frameworks with a scheduler.",
+                "Frameworks with a connected scheduler.",
                 live.frameworks().values().stream()
                         .filter(LiveFramework::connected)
                         .count());
-        gauge("moorage_offers", "Offers outstanding.", live.offers().size());
+        gauge("moorage_offers", "Outstanding offers.", live.offers().size());
         head("moorage_tasks", "gauge", "Tasks by state.");
         for (var state : TaskState.values()) {
             sample("moorage_tasks{state=\"%s\"}".formatted(state.name()), byState.getOrDefault(state, 0));
@@ -112,13 +112,13 @@ final class MetricsText {
             return;
         }
         var holdings = Holdings.of(state);
-        head("moorage_quota_guarantee", "gauge", "What a role is promised.");
+        head("moorage_quota_guarantee", "gauge", "Resources guaranteed to a role.");
         roles.forEach(role ->
                 role.quota().guarantees().forEach((name, amount) -> quota("guarantee", role, name, amount.units())));
-        head("moorage_quota_limit", "gauge", "What a role may hold at most.");
+        head("moorage_quota_limit", "gauge", "Maximum resources that a role can use.");
         roles.forEach(
                 role -> role.quota().limits().forEach((name, amount) -> quota("limit", role, name, amount.units())));
-        head("moorage_quota_consumed", "gauge", "What counts against a role's quota.");
+        head("moorage_quota_consumed", "gauge", "Resources counted against a role's quota.");
         roles.forEach(role -> {
             var held = holdings.within(role.role());
             held.byName().keySet().forEach(name -> quota("consumed", role, name, held.units(name)));
@@ -128,15 +128,15 @@ final class MetricsText {
     private void allocator(AllocatorStatus status) {
         counter(
                 "moorage_allocator_plans_total",
-                "Plans of the allocator plugin that were carried out.",
+                "Allocator plugin plans applied.",
                 status.plans());
-        counter("moorage_allocator_offers_total", "Offers that came of them.", status.offers());
-        counter("moorage_allocator_cut_total", "Offers that are less than was planned.", status.cut());
+        counter("moorage_allocator_offers_total", "Offers created from allocator plugin plans.", status.offers());
+        counter("moorage_allocator_cut_total", "Offers that were smaller than the allocator plugin planned.", status.cut());
         counter(
                 "moorage_allocator_failures_total",
-                "Times that the bundled allocator decided in its place.",
+                "Fallbacks from the allocator plugin to the built-in allocator.",
                 status.failures());
-        head("moorage_allocator_dropped_total", "counter", "Rows of plans that became no offer.");
+        head("moorage_allocator_dropped_total", "counter", "Planned allocations that did not result in an offer.");
         for (var fault : PlanFault.values()) {
             sample(
                     "moorage_allocator_dropped_total{reason=\"%s\"}"
@@ -162,19 +162,19 @@ final class MetricsText {
                 .completeOnTimeout(null, GRID_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .join();
         boolean runs = status != null && status.phase() == GridStatus.Phase.RUNNING;
-        gauge("moorage_grid_running", "1 while this master's member of the grid runs.", runs ? 1 : 0);
+        gauge("moorage_grid_running", "1 if this master's grid member is running, otherwise 0.", runs ? 1 : 0);
         if (status == null) {
             return;
         }
-        gauge("moorage_grid_members", "Members of the grid, this one included.", status.members());
-        gauge("moorage_grid_lag_turns", "Released turns that are not known to be in the ring.", status.lagTurns());
-        gauge("moorage_grid_lag_seconds", "Since when the oldest of them waits.", status.lagMillis() / 1e3);
-        counter("moorage_grid_failures_total", "Starts that failed and members that ended.", status.failures());
+        gauge("moorage_grid_members", "Grid members, including this master.", status.members());
+        gauge("moorage_grid_lag_turns", "Published turns not yet confirmed in the ring buffer.", status.lagTurns());
+        gauge("moorage_grid_lag_seconds", "Age of the oldest turn not yet confirmed in the ring buffer.", status.lagMillis() / 1e3);
+        counter("moorage_grid_failures_total", "Failed starts and unexpected shutdowns of the grid member.", status.failures());
         status.writer().ifPresent(writer -> {
-            gauge("moorage_ring_entries", "Entries in the ring.", writer.entries());
-            gauge("moorage_ring_bytes", "Bytes of those entries.", writer.bytes());
-            counter("moorage_ring_appended_total", "Entries appended in this term.", writer.appended());
-            gauge("moorage_grid_pages", "Pages beside the ring.", writer.pages());
+            gauge("moorage_ring_entries", "Entries in the ring buffer.", writer.entries());
+            gauge("moorage_ring_bytes", "Total size of the ring buffer entries.", writer.bytes());
+            counter("moorage_ring_appended_total", "Entries appended to the ring buffer in this term.", writer.appended());
+            gauge("moorage_grid_pages", "State snapshot pages stored in the grid.", writer.pages());
         });
     }
 

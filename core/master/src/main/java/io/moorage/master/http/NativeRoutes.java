@@ -131,8 +131,8 @@ public final class NativeRoutes {
         router.get(ROOT + "/tasks/:frameworkId/:taskId/files").handler(files::list);
         router.get(ROOT + "/tasks/:frameworkId/:taskId/file").handler(files::read);
         router.errorHandler(400, context -> fail(context, 400, "The request is malformed."));
-        router.errorHandler(404, context -> fail(context, 404, "There is nothing at this path."));
-        router.errorHandler(405, context -> fail(context, 405, "This path does not take this method."));
+        router.errorHandler(404, context -> fail(context, 404, "Path not found."));
+        router.errorHandler(405, context -> fail(context, 405, "Method not allowed for this path."));
         router.errorHandler(500, this::broken);
         return router;
     }
@@ -151,7 +151,7 @@ public final class NativeRoutes {
         }
         LOG.error(
                 "'{} {}' failed.", context.request().method(), context.request().path(), context.failure());
-        fail(context, 500, "The master failed on this request; its log says more.");
+        fail(context, 500, "Internal error. See the master log for details.");
     }
 
     private void index(RoutingContext context) {
@@ -221,7 +221,7 @@ public final class NativeRoutes {
             identity = parts.entrance().enter(context.request());
         } catch (CertificateException refused) {
             LOG.info(
-                    "An agent at {} is not let in: {}",
+                    "Rejected the agent at {}: {}",
                     context.request().remoteAddress().hostAddress(),
                     refused.getMessage());
             Answers.message(context.response(), 403, String.valueOf(refused.getMessage()));
@@ -241,14 +241,14 @@ public final class NativeRoutes {
     private static void webSocket(RoutingContext context, String who, boolean open, Consumer<ServerWebSocket> accept) {
         var request = context.request();
         if (!"websocket".equalsIgnoreCase(request.getHeader("upgrade"))) {
-            Answers.message(request.response(), 400, "Each %s dials this path as a WebSocket.".formatted(who));
+            Answers.message(request.response(), 400, "This path only accepts %s connections over WebSocket.".formatted(who));
         } else if (!open) {
             Answers.later(
-                    request.response(), "This master does not lead, or has no room for another %s.".formatted(who));
+                    request.response(), "This master is not the leader, or has reached its %s connection limit.".formatted(who));
         } else {
             request.toWebSocket()
                     .onSuccess(accept::accept)
-                    .onFailure(error -> LOG.debug("A WebSocket did not open.", error));
+                    .onFailure(error -> LOG.debug("WebSocket upgrade failed.", error));
         }
     }
 
@@ -276,7 +276,7 @@ public final class NativeRoutes {
 
     private void events(RoutingContext context) {
         if (!parts.loop().published().leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         var resume = Sequence.parse(context.request().getHeader("last-event-id"));
@@ -292,7 +292,7 @@ public final class NativeRoutes {
                     if (error == null) {
                         Answers.json(context, 200, GridJson.of(status));
                     } else {
-                        Answers.later(context, "The grid is being closed.");
+                        Answers.later(context, "The grid is shutting down.");
                     }
                 }));
     }
@@ -301,7 +301,7 @@ public final class NativeRoutes {
         if (parts.loop().published().leads()) {
             Answers.json(context, 200, parts.masters().get());
         } else {
-            Answers.later(context, "No master leads.");
+            Answers.later(context, "No leader is elected.");
         }
     }
 

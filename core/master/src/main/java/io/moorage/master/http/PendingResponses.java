@@ -68,7 +68,7 @@ public final class PendingResponses implements RequestWatcher {
                         done -> Answers.message(
                                 request.response(),
                                 504,
-                                "Plugin '%s' did not answer within %s.".formatted(answerer.name(), answerTimeout))));
+                                "Plugin '%s' did not respond within %s.".formatted(answerer.name(), answerTimeout))));
         request.response().exceptionHandler(error -> take(id, done -> {}));
         request.response().closeHandler(nothing -> take(id, done -> {}));
         return id;
@@ -80,7 +80,7 @@ public final class PendingResponses implements RequestWatcher {
                 id,
                 entry -> Answers.later(
                         entry.request.response(),
-                        "Plugin '%s' takes no requests now; try again.".formatted(entry.answerer.name())));
+                        "Plugin '%s' is not accepting requests; try again later.".formatted(entry.answerer.name())));
     }
 
     int count() {
@@ -99,7 +99,7 @@ public final class PendingResponses implements RequestWatcher {
                                 id,
                                 done -> Answers.unknown(
                                         done.request.response(),
-                                        "The answer of plugin '%s' is not committed yet."
+                                        "The response from plugin '%s' has not been committed yet."
                                                 .formatted(done.answerer.name()))));
             });
         }
@@ -123,7 +123,7 @@ public final class PendingResponses implements RequestWatcher {
 
     /** This master does not lead any more. On the loop. */
     public void ended() {
-        pending.keySet().forEach(id -> failed(id, 503, "This master does not lead any more."));
+        pending.keySet().forEach(id -> failed(id, 503, "This master is no longer the leader."));
     }
 
     private void take(RequestId id, java.util.function.Consumer<Pending> action) {
@@ -148,7 +148,7 @@ public final class PendingResponses implements RequestWatcher {
         try {
             int status = response.status();
             if (status < 200 || status > 599) {
-                throw new IllegalArgumentException("Status %d is none.".formatted(status));
+                throw new IllegalArgumentException("Invalid HTTP status %d.".formatted(status));
             }
             out.setStatusCode(status);
             response.headers().forEach((name, value) -> {
@@ -158,12 +158,12 @@ public final class PendingResponses implements RequestWatcher {
             });
         } catch (IllegalArgumentException e) {
             LOG.warn(
-                    "Plugin '{}' answered with a status or headers that HTTP does not allow.",
+                    "Plugin '{}' returned an invalid HTTP status or header.",
                     entry.answerer.name(),
                     e);
             out.headers().clear();
             Answers.message(
-                    out, 500, "Plugin '%s' gave an answer that HTTP does not allow.".formatted(entry.answerer.name()));
+                    out, 500, "Plugin '%s' returned an invalid HTTP response.".formatted(entry.answerer.name()));
             return;
         }
         boolean bodiless =

@@ -76,7 +76,7 @@ public final class PendingTickets {
     private static final class QuestionReply extends NativeReply {
         @Override
         public void unknown(RoutingContext request, String sentence) {
-            Answers.later(request, "The master did not come to answer this.");
+            Answers.later(request, "The master could not process the request in time.");
         }
     }
 
@@ -103,7 +103,7 @@ public final class PendingTickets {
                 .epoch()
                 .ifPresentOrElse(
                         epoch -> submit(context, epoch, command, reply),
-                        () -> reply.later(context, "This master does not lead."));
+                        () -> reply.later(context, "This master is not the leader."));
     }
 
     private void submit(RoutingContext context, Epoch epoch, Function<Ticket, Command> maker, Reply reply) {
@@ -116,12 +116,12 @@ public final class PendingTickets {
         }
         pending.put(ticket, new Pending(context, vertx.getOrCreateContext(), reply));
         if (!loop.offer(epoch, command)) {
-            take(ticket, request -> reply.later(request, "The master has too much to do."));
+            take(ticket, request -> reply.later(request, "The master is overloaded."));
             return;
         }
         long timer = vertx.setTimer(
                 commitTimeout.toMillis(),
-                t -> take(ticket, request -> reply.unknown(request, "The call is not committed yet.")));
+                t -> take(ticket, request -> reply.unknown(request, "The call has not been committed yet.")));
         context.addEndHandler(done -> vertx.cancelTimer(timer));
     }
 
@@ -154,7 +154,7 @@ public final class PendingTickets {
                         ticket,
                         unanswered -> unanswered
                                 .reply()
-                                .unknown(unanswered.request(), "This master does not lead any more.")));
+                                .unknown(unanswered.request(), "This master is no longer the leader.")));
     }
 
     static int statusOf(RefusalCode code) {

@@ -44,7 +44,7 @@ final class PluginRoutes {
             path = decoder.path();
             query = decoder.parameters();
         } catch (IllegalArgumentException e) {
-            Answers.message(request.response(), 400, "The request's address cannot be decoded.");
+            Answers.message(request.response(), 400, "Cannot decode the request URL.");
             return;
         }
         var answerer = plugins.answerer(path);
@@ -54,7 +54,7 @@ final class PluginRoutes {
         }
         audit.oweIfChanging(context);
         if (!loop.published().leads()) {
-            Answers.later(request.response(), "This master does not lead.");
+            Answers.later(request.response(), "This master is not the leader.");
             return;
         }
         BoundedBody.read(

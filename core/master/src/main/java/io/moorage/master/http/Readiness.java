@@ -42,11 +42,11 @@ public final class Readiness {
         }
         var missing = new ArrayList<String>();
         if (!loop.published().leads()) {
-            missing.add("a leader: the registry is replaying or electing");
+            missing.add("no leader: the registry is replaying its log or holding an election");
         }
         missing.addAll(plugins.missing());
         if (needsAgent && agents.count() == 0) {
-            missing.add("an agent: none is registered");
+            missing.add("no agent is registered");
         }
         return missing;
     }

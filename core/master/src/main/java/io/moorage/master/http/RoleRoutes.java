@@ -93,7 +93,7 @@ final class RoleRoutes {
                                 () -> Answers.refuse(
                                         context,
                                         404,
-                                        "Role '%s' has no quota. Set one with PUT, or list those that are set."
+                                        "Role '%s' has no quota. Set one with PUT, or list the existing quotas."
                                                 .formatted(role.value()))));
     }
 
@@ -101,7 +101,7 @@ final class RoleRoutes {
     private void quotas(RoutingContext context, Predicate<Role> wanted, Consumer<List<JsonObject>> answer) {
         var published = visible.to(context);
         if (!published.leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         vertx.executeBlocking(
@@ -147,7 +147,7 @@ final class RoleRoutes {
             var quota = new Quota(amounts(body, GUARANTEES), amounts(body, LIMITS));
             if (quota.equals(Quota.NONE)) {
                 throw new IllegalArgumentException(
-                        "The body names neither 'guarantees' nor 'limits'. Give {\"limits\": {\"cpus\": 8}}, or DELETE the quota.");
+                        "The request body must contain 'guarantees' or 'limits', such as {\"limits\": {\"cpus\": 8}}. Use DELETE to remove the quota.");
             }
             boolean force = flag(body, FORCE);
             tickets.submit(context, ticket -> new Command.SetQuotas(ticket, Map.of(role, quota), force));
@@ -158,13 +158,13 @@ final class RoleRoutes {
         if (body.getValue(name, false) instanceof Boolean flag) {
             return flag;
         }
-        throw new IllegalArgumentException("'%s' is true or false.".formatted(name));
+        throw new IllegalArgumentException("'%s' must be true or false.".formatted(name));
     }
 
     private static SortedMap<String, Scalar> amounts(JsonObject body, String field) {
         var amounts = new TreeMap<String, Scalar>();
         if (!(body.getValue(field, new JsonObject()) instanceof JsonObject given)) {
-            throw new IllegalArgumentException("'%s' is an object of amounts by resource.".formatted(field));
+            throw new IllegalArgumentException("'%s' must be an object that maps resource names to amounts.".formatted(field));
         }
         for (var name : given.fieldNames()) {
             amounts.put(name, Scalar.of(number(given, name)));
@@ -176,7 +176,7 @@ final class RoleRoutes {
         return Optional.ofNullable(from.getValue(name))
                 .filter(Number.class::isInstance)
                 .map(value -> ((Number) value).doubleValue())
-                .orElseThrow(() -> new IllegalArgumentException("'%s' is to be a number.".formatted(name)));
+                .orElseThrow(() -> new IllegalArgumentException("'%s' must be a number.".formatted(name)));
     }
 
     private void weights(RoutingContext context) {
@@ -202,7 +202,7 @@ final class RoleRoutes {
     private void decided(RoutingContext context, String name, Function<DecidedRole, Optional<JsonObject>> json) {
         var published = visible.to(context);
         if (!published.leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         all(
@@ -220,7 +220,7 @@ final class RoleRoutes {
         JsonBody.read(vertx, context, Set.of(PRIORITY, PREEMPTIBLE), body -> {
             double value = number(body, PRIORITY);
             if (value != Math.rint(value)) {
-                throw new IllegalArgumentException("'priority' is to be a whole number.");
+                throw new IllegalArgumentException("'priority' must be an integer.");
             }
             var priority = new RolePriority((int) value, flag(body, PREEMPTIBLE));
             submitPriority(context, role, Optional.of(priority));

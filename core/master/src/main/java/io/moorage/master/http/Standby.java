@@ -110,7 +110,7 @@ public final class Standby {
                 .map(known -> HostAndPort.parseAuthority(known, -1))
                 .map(known -> client.request(
                         new RequestOptions().setHost(known.host()).setPort(known.port())))
-                .orElseGet(() -> Future.failedFuture(new ConnectException("No master leads.")));
+                .orElseGet(() -> Future.failedFuture(new ConnectException("No leader is elected.")));
     }
 
     private Future<ProxyResponse> ask(ProxyContext context) {
@@ -122,10 +122,10 @@ public final class Standby {
     private static ProxyResponse unanswered(ProxyContext context, Throwable broken) {
         var method = context.request().getMethod();
         LOG.debug(
-                "The leader does not answer '{} {}'.", method, context.request().getURI(), broken);
+                "The leader did not respond to '{} {}'.", method, context.request().getURI(), broken);
         boolean nothingDone =
                 method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) || broken instanceof ConnectException;
-        var sentence = "The master that leads is not reached." + (nothingDone ? "" : Answers.UNKNOWN);
+        var sentence = "Cannot reach the leading master." + (nothingDone ? "" : Answers.UNKNOWN);
         return context.request()
                 .release()
                 .response()

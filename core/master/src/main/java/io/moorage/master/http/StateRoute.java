@@ -56,7 +56,7 @@ final class StateRoute {
     private void answer(RoutingContext context) {
         var now = published.get();
         if (!now.leads()) {
-            Answers.later(context, "This master does not lead.");
+            Answers.later(context, "This master is not the leader.");
             return;
         }
         vertx.executeBlocking(() -> rendering.of(now, sight.apply(context)), false)

@@ -79,7 +79,7 @@ final class TokenRoutes {
                     || !(body.getValue(TTL) instanceof Number seconds)
                     || !(body.getValue(READ_ONLY, false) instanceof Boolean readOnly)) {
                 throw new IllegalArgumentException(
-                        "The body is {\"principal\": NAME, \"ttlSeconds\": SECONDS}, and may have \"roles\": [...] and \"readOnly\": true.");
+                        "The request body must be {\"principal\": NAME, \"ttlSeconds\": SECONDS}, optionally with \"roles\": [...] and \"readOnly\": true.");
             }
             var life = Duration.ofSeconds(Math.min(seconds.longValue(), Integer.MAX_VALUE));
             var token = issuer.make(principal, roles(body), readOnly, life);
@@ -96,7 +96,7 @@ final class TokenRoutes {
                     .distinct()
                     .toList();
         }
-        throw new IllegalArgumentException("'%s' is a list of names of roles.".formatted(ROLES));
+        throw new IllegalArgumentException("'%s' must be a list of role names.".formatted(ROLES));
     }
 
     private final class Issued implements PendingTickets.Reply {

@@ -44,7 +44,7 @@ final class WebPage {
                     .lines()
                     .forEach(name -> read(classes, name).ifPresent(content -> files.put(name, content)));
             var index = Optional.ofNullable(files.remove(INDEX))
-                    .orElseThrow(() -> new IllegalStateException("The user interface's jar has no index."));
+                    .orElseThrow(() -> new IllegalStateException("The web UI jar has no index page."));
             return new WebPage(files, index);
         });
     }
@@ -53,7 +53,7 @@ final class WebPage {
         try (InputStream in = classes.getResourceAsStream(FOLDER + name)) {
             return in == null ? Optional.empty() : Optional.of(Buffer.buffer(in.readAllBytes()));
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read '%s' of the user interface.".formatted(name), e);
+            throw new UncheckedIOException("Cannot read web UI file '%s'.".formatted(name), e);
         }
     }
 

@@ -150,7 +150,7 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
                 }
             }
             if (!(file.getValue("permissive", true) instanceof Boolean permissive)) {
-                throw new IllegalArgumentException("'permissive' of the ACLs is true or false.");
+                throw new IllegalArgumentException("The ACL field 'permissive' must be true or false.");
             }
             file.remove("permissive");
             file.fieldNames().stream()
@@ -159,12 +159,12 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
                     .findFirst()
                     .ifPresent(unknown -> {
                         throw new IllegalArgumentException(
-                                "The ACLs have rules for '%s', which is no action. One that is written wrongly would protect nothing."
+                                "The ACLs contain rules for unknown action '%s'. Check the spelling: these rules would have no effect."
                                         .formatted(unknown));
                     });
             return new Acls(permissive, known, Set.of(), true);
         } catch (DecodeException | ClassCastException e) {
-            throw new IllegalArgumentException("The ACLs are no JSON object of lists of rules.", e);
+            throw new IllegalArgumentException("The ACLs must be a JSON object that maps actions to lists of rules.", e);
         }
     }
 
@@ -179,7 +179,7 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
         var said = rule.getJsonObject(field);
         if (said == null) {
             throw new IllegalArgumentException(
-                    "A rule of '%s' lacks '%s'. Give {\"type\": \"ANY\"}, {\"type\": \"NONE\"} or {\"values\": [...]}."
+                    "A rule for '%s' is missing '%s'. Specify {\"type\": \"ANY\"}, {\"type\": \"NONE\"} or {\"values\": [...]}."
                             .formatted(key, field));
         }
         var type = said.getString("type", "SOME");
@@ -191,6 +191,6 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
                             .collect(Collectors.toUnmodifiableSet()));
         }
         throw new IllegalArgumentException(
-                "'%s' of a rule of '%s' has the type '%s'; there are SOME, ANY and NONE.".formatted(field, key, type));
+                "'%s' in a rule for '%s' has unknown type '%s'; expected SOME, ANY or NONE.".formatted(field, key, type));
     }
 }

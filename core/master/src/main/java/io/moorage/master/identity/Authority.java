@@ -150,8 +150,8 @@ public final class Authority {
         boolean allowed = !(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command);
         return allowed
                 ? Optional.empty()
-                : Optional.of("'%s' may not do this. Whoever keeps the master's access control lists can change that."
-                        .formatted(caller.principal().orElse("anybody")));
+                : Optional.of("'%s' is not authorized to perform this action. Ask an administrator to update the master's ACLs."
+                        .formatted(caller.principal().orElse("anonymous")));
     }
 
     private boolean allows(Caller caller, Command command) {
@@ -221,7 +221,7 @@ public final class Authority {
 
     private static boolean never(Command command) {
         throw new IllegalArgumentException(
-                "No caller gives a %s.".formatted(command.getClass().getSimpleName()));
+                "%s is not a client command.".formatted(command.getClass().getSimpleName()));
     }
 
     private boolean all(Caller caller, Action action, Collection<Role> roles) {

@@ -34,11 +34,11 @@ public final class Credentials {
     public static Credentials read(Path file) throws IOException {
         try {
             if (Files.size(file) > FILE_BYTES_MAX) {
-                throw new IOException("The credentials '%s' are larger than %d bytes.".formatted(file, FILE_BYTES_MAX));
+                throw new IOException("Credentials file '%s' is larger than %d bytes.".formatted(file, FILE_BYTES_MAX));
             }
             return parse(Files.readString(file));
         } catch (IllegalArgumentException e) {
-            throw new IOException("The credentials '%s' cannot be used. %s".formatted(file, e.getMessage()), e);
+            throw new IOException("Cannot load credentials file '%s'. %s".formatted(file, e.getMessage()), e);
         }
     }
 
@@ -57,7 +57,7 @@ public final class Credentials {
         } catch (DecodeException | ClassCastException e) {
             // The cause would quote what may be a secret.
             throw new IllegalArgumentException(
-                    "They begin like JSON, but are not {\"credentials\": [{\"principal\": NAME, \"secret\": TEXT}]}.");
+                    "The file looks like JSON but does not match {\"credentials\": [{\"principal\": NAME, \"secret\": TEXT}]}.");
         }
         return hashes;
     }
@@ -73,7 +73,7 @@ public final class Credentials {
             var parts = line.strip().split("\\s+");
             if (parts.length != 2) {
                 throw new IllegalArgumentException(
-                        "Line %d is not a principal and a secret with white space between.".formatted(number));
+                        "Line %d must contain a principal and a secret separated by whitespace.".formatted(number));
             }
             add(hashes, parts[0], parts[1]);
         }
@@ -82,13 +82,13 @@ public final class Credentials {
 
     private static void add(Map<String, byte[]> hashes, @Nullable String principal, @Nullable String secret) {
         if (principal == null || principal.isEmpty() || principal.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("A credential needs a principal, and HTTP allows no colon in it.");
+            throw new IllegalArgumentException("Each credential needs a principal, which must not contain a colon.");
         }
         if (secret == null || secret.isEmpty()) {
             throw new IllegalArgumentException("Principal '%s' has no secret.".formatted(principal));
         }
         if (hashes.put(principal, hash(secret)) != null) {
-            throw new IllegalArgumentException("Principal '%s' is there twice.".formatted(principal));
+            throw new IllegalArgumentException("Principal '%s' is listed twice.".formatted(principal));
         }
     }
 
@@ -107,7 +107,7 @@ public final class Credentials {
         try {
             return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256, and this one has not.", e);
+            throw new IllegalStateException("This Java runtime does not support SHA-256.", e);
         }
     }
 

@@ -100,10 +100,10 @@ public final class Gate {
                 } else {
                     forbid(
                             context,
-                            "'%s' may not %s plugin '%s'. Whoever keeps the master's access control lists can change that."
+                            "'%s' is not authorized to %s plugin '%s'. Ask an administrator to update the master's ACLs."
                                     .formatted(
-                                            caller.principal().orElse("anybody"),
-                                            reads(context) ? "see what runs by" : "change anything of",
+                                            caller.principal().orElse("anonymous"),
+                                            reads(context) ? "view the workloads of" : "make changes through",
                                             plugin.get().value()));
                 }
             });
@@ -154,7 +154,7 @@ public final class Gate {
                         .orElse(true);
         if (!may) {
             if (door.kind() == Door.Kind.NATIVE) {
-                forbid(context, "Lists of 'get_endpoints' do not let you read '%s'.".formatted(door.path()));
+                forbid(context, "The 'get_endpoints' ACLs do not allow you to read '%s'.".formatted(door.path()));
             } else {
                 // Of files Mesos says nothing at all.
                 forbidden(context, door.needs().equals(Optional.of(Action.ACCESS_MESOS_LOG)) ? "" : "403 Forbidden.");
@@ -169,7 +169,7 @@ public final class Gate {
     /** With a token that only lets look nothing is changed. */
     private void active(RoutingContext context, Caller caller) {
         if (caller.readOnly() && !reads(context)) {
-            forbid(context, "Your token lets you look and change nothing. Ask for another one.");
+            forbid(context, "Your token is read-only. Request a token with write access.");
         } else {
             let(context, caller);
         }
@@ -201,7 +201,7 @@ public final class Gate {
             case Proofs.Found.Nobody nobody -> refuse(context, realm);
             case Proofs.Found.Unsettled unsettled -> {
                 context.response().setStatusCode(503).putHeader("retry-after", "1");
-                json(context, "This master does not lead, and cannot say yet whether your token is valid.");
+                json(context, "This master is not the leader and cannot validate your token yet.");
             }
         }
     }
@@ -230,7 +230,7 @@ public final class Gate {
         } else {
             json(
                     context,
-                    "This master asks who you are, and no valid token or credential came with the request. 'moor token create NAME' on its host issues one.");
+                    "Authentication required: the request has no valid token or credentials. Run 'moor token create NAME' on the master's host to get a token.");
         }
     }
 

@@ -28,14 +28,14 @@ public final class TokenIssuer {
     public IssuedToken make(String principal, List<Role> roles, boolean readOnly, Duration life) {
         if (!PRINCIPAL.matcher(principal).matches()) {
             throw new IllegalArgumentException(
-                    "A principal has 1 to 255 characters, none of them white space, a colon, a quote or a backslash.");
+                    "A principal must be 1 to 255 characters long, without whitespace, colons, quotes or backslashes.");
         }
         if (life.compareTo(LIFE_MIN) < 0 || life.compareTo(LIFE_MAX) > 0) {
-            throw new IllegalArgumentException("A token lives from a second to %d days.".formatted(LIFE_MAX.toDays()));
+            throw new IllegalArgumentException("The token lifetime must be between 1 second and %d days.".formatted(LIFE_MAX.toDays()));
         }
         if (roles.size() > ROLES_MAX) {
             throw new IllegalArgumentException(
-                    "A token is confined to at most %d roles; name one above them.".formatted(ROLES_MAX));
+                    "A token can be restricted to at most %d roles; use a parent role instead.".formatted(ROLES_MAX));
         }
         var now = clock.instant();
         return new IssuedToken(Tokens.newId(), principal, roles, readOnly, now, now.plus(life));

@@ -88,7 +88,7 @@ public final class Tokens {
             mac.init(key);
             return mac.doFinal(claim.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has HmacSHA256, and this one has not.", e);
+            throw new IllegalStateException("This Java runtime does not support HmacSHA256.", e);
         }
     }
 

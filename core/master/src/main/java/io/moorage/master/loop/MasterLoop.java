@@ -164,9 +164,9 @@ public final class MasterLoop implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Throwable e) {
-            fail("The master's loop broke and cannot go on: " + e, e);
+            fail("Fatal error in the master's main loop: " + e, e);
         } finally {
-            end("The master is closed.");
+            end("The master was shut down.");
             mailbox.close();
         }
     }
@@ -198,7 +198,7 @@ public final class MasterLoop implements AutoCloseable {
             case LoopMessage.Leading leading -> begin(leading.epoch());
             case LoopMessage.NotLeading notLeading -> {
                 if (leads(notLeading.epoch())) {
-                    end("This master no longer leads.");
+                    end("This master is no longer the leader.");
                 }
             }
             case LoopMessage.RegistryFailed failed -> fail(failed.sentence(), failed.cause());
@@ -215,7 +215,7 @@ public final class MasterLoop implements AutoCloseable {
             leading.submit(submit.command(), clock.instant());
         } catch (RuntimeException e) {
             throw new IllegalStateException(
-                    "The engine broke on a %s."
+                    "The engine failed while handling %s."
                             .formatted(submit.command().getClass().getSimpleName()),
                     e);
         }
@@ -230,10 +230,10 @@ public final class MasterLoop implements AutoCloseable {
         if (leads(epoch)) {
             return;
         }
-        end("A newer term began.");
+        end("A newer term has started.");
         long number = ++leaderships;
         newTermDeadline = Optional.empty();
-        LOG.info("This master leads cluster '{}' in term {}.", epoch.clusterId().value(), epoch.term());
+        LOG.info("This master is now the leader of cluster '{}' in term {}.", epoch.clusterId().value(), epoch.term());
         var beginning = new Leadership(
                 epoch,
                 image.decided(),
@@ -290,7 +290,7 @@ public final class MasterLoop implements AutoCloseable {
                 && registry.status().leads()) {
             newTermDeadline = Optional.empty();
             fail(
-                    "The registry lost a command and still leads in the same term. Start the master again.",
+                    "The registry lost a command without a change of term. Restart the master.",
                     new IllegalStateException("No new term after a lost append."));
         }
         statistics.parked(leadership == null ? 0 : leadership.parkedTurns());
@@ -318,7 +318,7 @@ public final class MasterLoop implements AutoCloseable {
         leadership = null;
         published = Published.NOTHING;
         ending.end(reason);
-        LOG.info("The leadership of term {} is over: {}", ending.epoch().term(), reason);
+        LOG.info("Leadership ended for term {}: {}", ending.epoch().term(), reason);
         outlet.ended(ending.epoch(), reason);
     }
 

@@ -128,7 +128,7 @@ public final class RecordStream {
     }
 
     private void broken(Throwable error) {
-        LOG.error("An event could not be written to {}.", reader.name(), error);
+        LOG.error("{} could not be sent an event.", reader.name(), error);
         cutOff();
     }
 
@@ -188,7 +188,7 @@ public final class RecordStream {
     }
 
     private void tooSlow() {
-        LOG.info("{} reads too slowly and is cut off: {} events wait.", reader.name(), reader.unwrittenMax());
+        LOG.info("{} is reading too slowly and will be disconnected: {} events are queued.", reader.name(), reader.unwrittenMax());
         cutOff();
     }
 

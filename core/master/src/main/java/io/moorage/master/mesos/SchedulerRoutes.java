@@ -129,7 +129,7 @@ public final class SchedulerRoutes {
             return;
         }
         if (describes(call) && body.length() > DESCRIPTION_BYTES_MAX) {
-            refuse(context, 400, "A framework describes itself in at most %d bytes.".formatted(DESCRIPTION_BYTES_MAX));
+            refuse(context, 400, "The framework description must be at most %d bytes.".formatted(DESCRIPTION_BYTES_MAX));
         } else if (CallRules.subscribes(call)) {
             FrameworkAudit.owe(audit, context, call);
             subscribe(context, epoch.get(), call, permissions);
@@ -169,11 +169,11 @@ public final class SchedulerRoutes {
                                 incarnation, subscribe.frameworkId(), subscribe.info(), subscribe.suppressed()));
                 if (!taken || !loop.published().epoch().equals(Optional.of(epoch))) {
                     streams.ended(incarnation);
-                    later(context, "The master has too much to do.");
+                    later(context, "The master is overloaded.");
                 }
             }
-            case Verdict.Submit submit -> throw new IllegalStateException("A subscription is no other call.");
-            case Verdict.End end -> throw new IllegalStateException("A subscription is no other call.");
+            case Verdict.Submit submit -> throw new IllegalStateException("Unexpected result for a SUBSCRIBE call.");
+            case Verdict.End end -> throw new IllegalStateException("Unexpected result for a SUBSCRIBE call.");
         }
     }
 
@@ -194,8 +194,8 @@ public final class SchedulerRoutes {
                         new MesosReply(202, nothing -> {}));
             }
             case Verdict.Submit submit -> submit(context, epoch, call, submit);
-            case Verdict.Rejected rejected -> throw new IllegalStateException("No other call opens a stream.");
-            case Verdict.Subscribe subscribe -> throw new IllegalStateException("No other call opens a stream.");
+            case Verdict.Rejected rejected -> throw new IllegalStateException("Only SUBSCRIBE can open a stream.");
+            case Verdict.Subscribe subscribe -> throw new IllegalStateException("Only SUBSCRIBE can open a stream.");
         }
     }
 
@@ -222,7 +222,7 @@ public final class SchedulerRoutes {
                     FrameworkAudit.tasks(audit, context, call);
                     context.response().setStatusCode(202).end();
                 } else {
-                    later(context, "The master has too much to do.");
+                    later(context, "The master is overloaded.");
                 }
             }
             case COMMITTED ->
@@ -266,7 +266,7 @@ public final class SchedulerRoutes {
         @Override
         public void unknown(RoutingContext request, String sentence) {
             SchedulerRoutes.later(
-                    request, sentence + " Whether it took effect is unknown; reconcile before you try again.");
+                    request, sentence + " The call may or may not have taken effect; reconcile before retrying.");
         }
 
         @Override

@@ -81,7 +81,7 @@ final class OperatorAnswers {
                         builder("master.Response.GetQuota")
                                 .set("status", OperatorMessages.quota(published.state()))
                                 .build());
-            default -> throw new IllegalArgumentException("'%s' is no call that only reads.".formatted(call));
+            default -> throw new IllegalArgumentException("'%s' is not a read-only call.".formatted(call));
         }
         return response.build();
     }

@@ -123,12 +123,12 @@ final class OperatorOrders {
                                 addition.stream()
                                         .findFirst()
                                         .orElseThrow(
-                                                () -> new IllegalArgumentException("'addition' is to be above 0"))));
+                                                () -> new IllegalArgumentException("'addition' must be greater than 0"))));
             }
             case "SHRINK_VOLUME" ->
                 converted(
                         body, new ResourceOperation.Shrink(volume(body), amount(body.message("subtract"), "subtract")));
-            default -> throw new IllegalArgumentException("'%s' changes nothing.".formatted(type));
+            default -> throw new IllegalArgumentException("'%s' is not a mutating call.".formatted(type));
         };
     }
 
@@ -163,7 +163,7 @@ final class OperatorOrders {
     private static Resources resources(Message body, String field) throws WireException {
         var resources = body.messages(field);
         if (resources.isEmpty()) {
-            throw new IllegalArgumentException("'%s' names no resource".formatted(field));
+            throw new IllegalArgumentException("'%s' must list at least one resource".formatted(field));
         }
         return ResourceMessages.read(resources);
     }
@@ -171,14 +171,14 @@ final class OperatorOrders {
     private static Resource volume(Message body) throws WireException {
         return ResourceMessages.read(List.of(body.message("volume").orElseThrow())).special().stream()
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'volume' is no volume"));
+                .orElseThrow(() -> new IllegalArgumentException("'volume' is not a persistent volume"));
     }
 
     private static Scalar amount(Optional<Message> scalar, String field) {
         return scalar.flatMap(given -> given.decimal("value"))
                 .filter(value -> value > 0)
                 .map(Scalar::of)
-                .orElseThrow(() -> new IllegalArgumentException("'%s' is to be above 0".formatted(field)));
+                .orElseThrow(() -> new IllegalArgumentException("'%s' must be greater than 0".formatted(field)));
     }
 
     private static Function<Ticket, Command> weights(Message body) {
@@ -186,7 +186,7 @@ final class OperatorOrders {
         for (var info : body.messages("weight_infos")) {
             var role = new Role(info.text("role").orElse(""));
             if (weights.put(role, info.decimal("weight").orElseThrow()) != null) {
-                throw new IllegalArgumentException("Role '%s' is given two weights".formatted(role.value()));
+                throw new IllegalArgumentException("Role '%s' has more than one weight".formatted(role.value()));
             }
         }
         return ticket -> new Command.SetWeights(ticket, weights);
@@ -222,7 +222,7 @@ final class OperatorOrders {
         var amounts = new TreeMap<String, Scalar>();
         ResourceMessages.read(request.messages("guarantee")).byName().forEach((name, value) -> {
             if (!(value instanceof Scalar scalar)) {
-                throw new IllegalArgumentException("A guarantee of '%s' is an amount".formatted(name));
+                throw new IllegalArgumentException("The guarantee for '%s' must be a scalar".formatted(name));
             }
             amounts.put(name, scalar);
         });
@@ -255,7 +255,7 @@ final class OperatorOrders {
                 .map(machine -> new MachineId(machine.text("hostname"), machine.text("ip")))
                 .toList();
         if (machines.isEmpty()) {
-            throw new IllegalArgumentException("'%s' names no machine".formatted(field));
+            throw new IllegalArgumentException("'%s' must list at least one machine".formatted(field));
         }
         return machines;
     }

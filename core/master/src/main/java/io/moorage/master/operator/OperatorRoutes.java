@@ -117,7 +117,7 @@ public final class OperatorRoutes {
             desk.open(context);
             desk.take(context, type, call.member().orElseThrow());
         } else {
-            MesosAnswers.refuse(context, 501, "Moorage does not answer '%s' yet".formatted(type));
+            MesosAnswers.refuse(context, 501, "Moorage does not support '%s' yet".formatted(type));
         }
     }
 
@@ -156,7 +156,7 @@ public final class OperatorRoutes {
         if (!streams.open(vertx, context.response(), encoding, visible.sight(context), state)) {
             MesosAnswers.later(
                     context,
-                    "This master serves at most %d streams of operators.".formatted(OperatorStreams.STREAMS_MAX));
+                    "Too many operator streams (limit %d).".formatted(OperatorStreams.STREAMS_MAX));
         }
     }
 

@@ -89,7 +89,7 @@ public final class OrderDesk {
 
         @Override
         public void unknown(RoutingContext request, String sentence) {
-            MesosAnswers.later(request, sentence + " Whether it took effect is unknown; look before you try again.");
+            MesosAnswers.later(request, sentence + " The request may or may not have taken effect; check before retrying.");
         }
 
         @Override

@@ -108,7 +108,7 @@ public final class AllocatorHost implements AutoCloseable {
         if (now.state() == PluginState.FAILED) {
             fail(one, now.reason());
         } else if (!room.tryAcquire()) {
-            fail(one, "it has not returned from an earlier call");
+            fail(one, "an earlier call has not returned");
         } else {
             work.addFirst(one);
         }
@@ -141,7 +141,7 @@ public final class AllocatorHost implements AutoCloseable {
             failures++;
             reason = judged.failed().get();
             var stack = guard.becameLate(PLAN_TIMEOUT) ? guard.stack() : "";
-            LOG.warn("Allocator '{}' is not asked for a while, the bundled one decides: {}.{}", name(), reason, stack);
+            LOG.warn("Allocator '{}' is temporarily suspended; using the built-in allocator: {}.{}", name(), reason, stack);
             return;
         }
         plans++;
@@ -164,7 +164,7 @@ public final class AllocatorHost implements AutoCloseable {
                     .extension();
             thread.setContextClassLoader(allocator.getClass().getClassLoader());
             become(PluginState.RUNNING, "");
-            LOG.info("Allocator '{}' decides who is offered what.", name());
+            LOG.info("Allocator '{}' is active.", name());
             while (!Thread.currentThread().isInterrupted()) {
                 switch (work.take()) {
                     case Asked one -> {
@@ -180,8 +180,8 @@ public final class AllocatorHost implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Throwable e) {
-            become(PluginState.FAILED, "it cannot be loaded: " + PluginFailure.sentence(e));
-            LOG.warn("Allocator '{}' cannot be loaded; the bundled one decides.", name(), PluginFailure.of(e));
+            become(PluginState.FAILED, "failed to load: " + PluginFailure.sentence(e));
+            LOG.warn("Cannot load allocator '{}'; using the built-in allocator.", name(), PluginFailure.of(e));
         } finally {
             release(pf4j, folder);
         }
@@ -202,7 +202,7 @@ public final class AllocatorHost implements AutoCloseable {
         try {
             return guard.call(() -> AllocatorReasons.add(one.explanation(), one.snapshot(), allocator));
         } catch (Throwable e) {
-            LOG.debug("Allocator '{}' does not say why it left something.", name(), PluginFailure.of(e));
+            LOG.debug("Allocator '{}' failed to explain why resources were not offered.", name(), PluginFailure.of(e));
             return one.explanation();
         }
     }
@@ -218,7 +218,7 @@ public final class AllocatorHost implements AutoCloseable {
         }
         var mistakes = PlanDraft.mistakes(snapshot, plan);
         if (!mistakes.isEmpty()) {
-            throw new PluginRefusedException("its plan breaks %d%s rules: %s"
+            throw new PluginRefusedException("its plan is invalid (violations: %d%s): %s"
                     .formatted(
                             mistakes.size(),
                             mistakes.size() == PlanDraft.MISTAKES_MAX ? " or more" : "",
@@ -238,7 +238,7 @@ public final class AllocatorHost implements AutoCloseable {
                 unpacked.giveBack(folder, zip.bundled());
             }
         } catch (Throwable e) {
-            LOG.warn("Allocator '{}' did not let go of its code.", name(), PluginFailure.of(e));
+            LOG.warn("Cannot unload allocator '{}'.", name(), PluginFailure.of(e));
         }
     }
 

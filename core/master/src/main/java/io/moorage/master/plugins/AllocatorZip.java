@@ -39,14 +39,14 @@ public record AllocatorZip(PluginZip zip, boolean bundled, boolean trusted) {
             }
         }
         throw new IOException(
-                "There is no allocator '%s'; there are %s. Put its zip, with plugin.kind=allocator in its plugin.properties, into '%s'."
+                "Allocator '%s' not found (available: %s). Put its zip, with plugin.kind=allocator in plugin.properties, in '%s'."
                         .formatted(id.value(), String.join(", ", names), plugins));
     }
 
     private static void checkPin(ChosenAllocator chosen, PluginZip zip) throws IOException {
         if (chosen.sha256().filter(pinned -> !pinned.equals(zip.sha256())).isPresent()) {
             throw new IOException(
-                    "The allocator '%s' is pinned to SHA-256 %s, but '%s' has %s. Put the right file there, or pin this one."
+                    "Allocator '%s' is pinned to SHA-256 %s, but '%s' has %s. Replace the file or update the pinned checksum."
                             .formatted(chosen.id().value(), chosen.sha256().get(), zip.file(), zip.sha256()));
         }
     }

@@ -99,7 +99,7 @@ final class ChildProcess {
             }
             over(child.waitFor());
         } catch (IOException | UncheckedIOException e) {
-            failed("Its process cannot be started or its log not be written: %s".formatted(e));
+            failed("Cannot start the plugin process or write its log: %s".formatted(e));
         }
     }
 
@@ -114,7 +114,7 @@ final class ChildProcess {
         var in = child.getOutputStream();
         in.write((secret + "\n").getBytes(StandardCharsets.UTF_8));
         in.flush();
-        LOG.info("Plugin '{}' runs in process {}.", name, child.pid());
+        LOG.info("Plugin '{}' is running in process {}.", name, child.pid());
         return child;
     }
 
@@ -139,14 +139,14 @@ final class ChildProcess {
     private synchronized void over(int status) {
         process = null;
         refused = status == SupervisedProcess.REFUSED;
-        failed("Its process ended with exit status %d%s"
-                .formatted(status, lastLine.isEmpty() ? "." : ", after it said: " + lastLine));
+        failed("The plugin process exited with status %d%s"
+                .formatted(status, lastLine.isEmpty() ? "." : ". Last output: " + lastLine));
         lastLine = "";
     }
 
     private synchronized void failed(String sentence) {
         failures++;
-        ended = failures == 1 ? sentence : "%s This was the end number %d in a row.".formatted(sentence, failures);
+        ended = failures == 1 ? sentence : "%s It has failed %d times in a row.".formatted(sentence, failures);
         if (!closed) {
             LOG.warn("Plugin '{}': {}", name, ended);
         }
@@ -194,7 +194,7 @@ final class ChildProcess {
         try {
             child.getOutputStream().close();
         } catch (IOException e) {
-            LOG.debug("The process of plugin '{}' has ended already.", name, e);
+            LOG.debug("The process of plugin '{}' has already exited.", name, e);
         }
         child.onExit().orTimeout(END_MAX.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
             child.destroyForcibly();

@@ -85,23 +85,23 @@ final class ChildSource implements PluginSource {
         zip.checkRequires();
         var child = started();
         if (child.refused()) {
-            throw new PluginRefusedException(child.ended().orElse("Its process refuses to run."));
+            throw new PluginRefusedException(child.ended().orElse("The plugin process failed to start."));
         }
         return RemoteSource.opened(
                 place,
                 lost,
-                child.ended().map("%s It is started again."::formatted).orElse("Its process is being started."),
+                child.ended().map("%s Restarting the process."::formatted).orElse("The plugin process is starting."),
                 () -> {});
     }
 
     private synchronized ChildProcess started() throws IOException, PluginRefusedException, AwaitedException {
         if (closed) {
-            throw new PluginRefusedException("Plugin '%s' is not to run there any more.".formatted(id().value()));
+            throw new PluginRefusedException("Plugin '%s' is no longer configured to run in this process.".formatted(id().value()));
         }
         var child = process;
         if (child == null) {
             if (links.address().isEmpty()) {
-                throw new AwaitedException("The master does not listen yet.");
+                throw new AwaitedException("The master is not listening yet.");
             }
             folder = unpacked.take(zip);
             child = new ChildProcess(
@@ -134,7 +134,7 @@ final class ChildSource implements PluginSource {
             try {
                 unpacked.giveBack(folder, bundled);
             } catch (IOException e) {
-                LOG.warn("The unpacked zip of plugin '{}' stays.", id().value(), e);
+                LOG.warn("Cannot delete the unpacked files of plugin '{}'.", id().value(), e);
             }
         }
     }

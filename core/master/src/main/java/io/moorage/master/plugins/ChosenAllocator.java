@@ -21,7 +21,7 @@ public record ChosenAllocator(PluginId id, Optional<String> sha256) {
         var digits = text.substring(pin + PIN.length()).toLowerCase(Locale.ROOT);
         if (!digits.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException(
-                    "After '%s' come the 64 hexadecimal digits of a SHA-256, but '%s' has '%s'."
+                    "'%s' must be followed by a SHA-256 of 64 hexadecimal digits, but '%s' has '%s'."
                             .formatted(PIN, text, digits));
         }
         return new ChosenAllocator(new PluginId(text.substring(0, pin)), Optional.of(digits));

@@ -80,7 +80,7 @@ final class Conversation {
         if (!timers.set(
                 incarnation, name, at, fired -> plugin.enqueue(incarnation, new SchedulerEvent.TimerFired(fired)))) {
             LOG.warn(
-                    "Plugin '{}' has {} timers; '{}' was not set.",
+                    "Plugin '{}' has reached the limit of {} timers; '{}' was not set.",
                     plugin.id().value(),
                     PluginHostConfig.TIMERS_MAX,
                     name);
@@ -149,7 +149,7 @@ final class Conversation {
             requests.fail(
                     requested.requestId(),
                     500,
-                    "Plugin '%s' failed on this request.".formatted(plugin.id().value()));
+                    "Plugin '%s' failed to handle this request.".formatted(plugin.id().value()));
         } else if (event instanceof SchedulerEvent.Offers offers) {
             // Nobody else would have them until they time out.
             var ids = offers.offers().stream().map(Offer::id).toList();
@@ -175,7 +175,7 @@ final class Conversation {
             refusal.offers().forEach(id -> plugin.enqueue(incarnation, new SchedulerEvent.Rescind(id)));
         });
         return overdue.map(refusal ->
-                "It has not answered %d offers within %s: they are refused for it, and it is not offered the like for %s. Accept or decline each offer."
+                "The plugin left %d of its offers unanswered for %s. The master declined on its behalf and will filter those resources for %s. Accept or decline every offer."
                         .formatted(
                                 refusal.offers().size(),
                                 PluginHostConfig.offersUnanswered(host.callbackTimeout()),
@@ -187,7 +187,7 @@ final class Conversation {
         for (var blocked : kept) {
             var offers = blocked.offers().ids();
             LOG.warn(
-                    "Plugin '{}' has not returned within {}: {} offers are given back.",
+                    "Plugin '{}' has not returned from a callback within {}; releasing its offers ({}).",
                     plugin.id().value(),
                     PluginHostConfig.offersKept(host.callbackTimeout()),
                     offers.size());

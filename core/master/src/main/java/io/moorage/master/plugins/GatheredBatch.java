@@ -21,13 +21,13 @@ final class GatheredBatch {
     static Optional<String> problem(Batch batch) {
         int calls = batch.calls().size();
         if (calls > PluginHostConfig.BATCH_CALLS_MAX) {
-            return Optional.of("Its batch has %d calls, at most %d are allowed."
+            return Optional.of("The plugin's batch has %d calls (limit %d)."
                     .formatted(calls, PluginHostConfig.BATCH_CALLS_MAX));
         }
         long bytes = bytes(batch);
         return bytes <= PluginHostConfig.BATCH_PUT_BYTES_MAX
                 ? Optional.empty()
-                : Optional.of("Its batch puts about %d bytes, at most %d are allowed."
+                : Optional.of("The plugin's batch writes about %d bytes (limit %d)."
                         .formatted(bytes, PluginHostConfig.BATCH_PUT_BYTES_MAX));
     }
 

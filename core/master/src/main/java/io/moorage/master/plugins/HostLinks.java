@@ -104,7 +104,7 @@ public final class HostLinks {
 
     void expectNoMore(HostPlace place) {
         places.remove(place.id(), place);
-        place.close("Plugin '%s' is not hosted by this process any more."
+        place.close("Plugin '%s' is no longer hosted by this process."
                 .formatted(place.id().value()));
     }
 
@@ -113,13 +113,13 @@ public final class HostLinks {
         var hello = said;
         if (hello.protocolVersion() != HostProtocol.VERSION) {
             return Optional.of(new ToHost.Refused(
-                    "This master speaks version %d of the scheduler host's protocol, the host speaks %d. Upgrade the older one."
+                    "This master uses scheduler host protocol version %d, but the host uses version %d. Upgrade whichever is older."
                             .formatted(HostProtocol.VERSION, hello.protocolVersion()),
                     true));
         }
         if (PluginZip.isNewerSpi(hello.spiVersion())) {
             return Optional.of(new ToHost.Refused(
-                    "This master speaks version %s of the scheduler SPI, the host speaks %s. Upgrade the master first."
+                    "This master supports scheduler SPI version %s, but the host uses version %s. Upgrade the master first."
                             .formatted(PluginZip.SPI_VERSION, hello.spiVersion()),
                     true));
         }
@@ -128,14 +128,14 @@ public final class HostLinks {
             if (place == null || place.secret().isEmpty()) {
                 if (!bringers.test(hello.secret())) {
                     return Optional.of(new ToHost.Refused(
-                            "This master asks who you are: set MOOR_TOKEN to a token that may manage plugins.", true));
+                            "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.", true));
                 }
                 hello = hello.withoutSecret();
             }
             if (place == null) {
                 if (plugins.has(hello.id())) {
                     return Optional.of(new ToHost.Refused(
-                            "Plugin '%s' already runs in the master's process; 'moor plugin restart %s --out-of-process' moves it."
+                            "Plugin '%s' is already running in the master's process. Move it out with 'moor plugin restart %s --out-of-process'."
                                     .formatted(hello.id().value(), hello.id().value()),
                             true));
                 }

@@ -58,13 +58,13 @@ final class HostPlace {
     synchronized Optional<ToHost.Refused> take(HostSession taker, FromHost.Hello said, Optional<String> failure) {
         if (!MessageDigest.isEqual(bytes(secret), bytes(said.secret()))) {
             return Optional.of(new ToHost.Refused(
-                    "The master starts the process of plugin '%s' itself; 'moor plugin list' shows it."
+                    "The process of plugin '%s' is managed by the master. See 'moor plugin list'."
                             .formatted(id.value()),
                     true));
         }
         if (!sha256.isEmpty() && !sha256.equals(said.sha256())) {
             return Optional.of(new ToHost.Refused(
-                    "The process runs a zip with SHA-256 %s, but %s is wanted.".formatted(said.sha256(), sha256),
+                    "The process is running a zip with SHA-256 %s; expected %s.".formatted(said.sha256(), sha256),
                     true));
         }
         if (failure.isPresent() && said.process().equals(failedProcess)) {
@@ -75,11 +75,11 @@ final class HostPlace {
         if (last != null && last.open() && hello != null) {
             if (!said.process().equals(hello.process())) {
                 return Optional.of(new ToHost.Refused(
-                        "Another process, at %s, hosts plugin '%s' already. This one takes over when that one is gone."
+                        "Another process at %s is already hosting plugin '%s'. This process will take over when it disconnects."
                                 .formatted(last.peer(), id.value()),
                         false));
             }
-            last.close("The same process has dialled again.");
+            last.close("The same process has reconnected.");
         }
         session = taker;
         hello = said;

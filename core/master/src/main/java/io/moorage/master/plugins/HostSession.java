@@ -56,7 +56,7 @@ final class HostSession {
         long timer = links.vertx().setPeriodic(links.times().pingInterval().toMillis(), tick -> keepAlive());
         socket.pongHandler(pong -> heardAt = System.nanoTime());
         socket.binaryMessageHandler(this::receive);
-        socket.textMessageHandler(text -> violate("A scheduler host speaks binary messages only."));
+        socket.textMessageHandler(text -> violate("A scheduler host must only send binary messages."));
         socket.exceptionHandler(this::failed);
         socket.closeHandler(nothing -> {
             links.vertx().cancelTimer(timer);
@@ -69,23 +69,23 @@ final class HostSession {
         var told = socket.closeReason();
         var why = !closeReason.isEmpty()
                 ? closeReason
-                : told == null || told.isEmpty() ? "Its process at %s is gone.".formatted(peer) : told;
+                : told == null || told.isEmpty() ? "The plugin process at %s disconnected.".formatted(peer) : told;
         if (ended.complete(why)) {
-            LOG.info("The link of the scheduler host at {} is closed: {}", peer, why);
+            LOG.info("The scheduler host at {} disconnected: {}", peer, why);
         }
         answer.completeExceptionally(new RemoteFailureException(why));
     }
 
     private void keepAlive() {
         if (System.nanoTime() - heardAt > links.times().silenceMax().toNanos()) {
-            violate("Its process at %s was silent for %s."
+            violate("The plugin process at %s has not responded for %s."
                     .formatted(peer, links.times().silenceMax()));
         } else if (!introduced
                 && System.nanoTime() - openedAt > links.times().silenceMax().toNanos()) {
-            violate("It did not say who it is within %s."
+            violate("The scheduler host did not identify itself within %s."
                     .formatted(links.times().silenceMax()));
         } else {
-            socket.writePing(Buffer.buffer()).onFailure(error -> violate("It cannot be reached."));
+            socket.writePing(Buffer.buffer()).onFailure(error -> violate("The scheduler host is unreachable."));
         }
     }
 
@@ -101,19 +101,19 @@ final class HostSession {
             asked = false;
             answer.complete(message);
         } else {
-            violate("A scheduler host says only what it was asked.");
+            violate("The scheduler host sent an unsolicited message.");
         }
     }
 
     @SuppressWarnings("NullAway") // what arrives may lack what its record requires; that is checked here
     private void hello(Buffer message) {
         if (message.length() > HELLO_BYTES_MAX) {
-            violate("A first message of %d bytes; at most %d are taken.".formatted(message.length(), HELLO_BYTES_MAX));
+            violate("The first message is too large: %d bytes (limit %d).".formatted(message.length(), HELLO_BYTES_MAX));
             return;
         }
         try {
             if (!(HostProtocol.FROM_HOST.decode(message.getBytes()) instanceof FromHost.Hello hello)) {
-                violate("A scheduler host first says who it is.");
+                violate("A scheduler host must identify itself first.");
                 return;
             }
             links.hello(this, hello)
@@ -121,12 +121,12 @@ final class HostSession {
         } catch (CodecException e) {
             violate(String.valueOf(e.getMessage()));
         } catch (NullPointerException | IllegalArgumentException e) {
-            violate("The first message of a scheduler host lacks a field that it needs.");
+            violate("The scheduler host's first message is missing a required field.");
         }
     }
 
     private void refuse(ToHost.Refused refused) {
-        LOG.info("The scheduler host at {} is refused: {}", peer, refused.sentence());
+        LOG.info("Rejected the scheduler host at {}: {}", peer, refused.sentence());
         write(refused);
         violate(refused.sentence());
     }
@@ -136,7 +136,7 @@ final class HostSession {
         if (error instanceof HttpClosedException) {
             closeReason = closeReason.isEmpty() ? error.toString() : closeReason;
         } else {
-            violate("The link is broken: %s".formatted(error.getMessage()));
+            violate("The connection failed: %s".formatted(error.getMessage()));
         }
     }
 
@@ -188,7 +188,7 @@ final class HostSession {
     private static Buffer bytes(ToHost message) {
         var bytes = HostProtocol.TO_HOST.encode(message);
         if (bytes.length > HostProtocol.MESSAGE_BYTES_MAX) {
-            throw new RemoteFailureException("It has %d bytes, at most %d travel to another process."
+            throw new RemoteFailureException("The message is too large to send to the plugin process: %d bytes (limit %d)."
                     .formatted(bytes.length, HostProtocol.MESSAGE_BYTES_MAX));
         }
         return Buffer.buffer(bytes);
@@ -201,11 +201,11 @@ final class HostSession {
             throw new RemoteFailureException(String.valueOf(
                     e.getCause() == null ? e.getMessage() : e.getCause().getMessage()));
         } catch (TimeoutException e) {
-            throw broken("It has not returned within %s, and is waited for no longer."
+            throw broken("The call to the plugin timed out after %s."
                     .formatted(links.times().callMax()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw broken("The master waits for it no longer.");
+            throw broken("The master stopped waiting for the plugin.");
         }
     }
 

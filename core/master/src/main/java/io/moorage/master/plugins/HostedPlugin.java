@@ -77,7 +77,7 @@ final class HostedPlugin {
     synchronized CompletableFuture<Void> replace(PluginSource source, Optional<Command> pinned) {
         if (runners.underWay() || closed) {
             return CompletableFuture.failedFuture(new PluginRefusedException(
-                    "Plugin '%s' is being installed, restarted or removed already. Try again when that is done."
+                    "Plugin '%s' is already being installed, restarted or removed. Retry when that has finished."
                             .formatted(id.value())));
         }
         pin = pinned;
@@ -143,7 +143,7 @@ final class HostedPlugin {
     }
 
     private void takeOver(PluginRunner runner) {
-        stop("It is being replaced.");
+        stop("The plugin is being replaced.");
         endCreation();
         runners.takeOver(runner, open && !failed && !runners.present().late());
         waiting = false;
@@ -260,7 +260,7 @@ final class HostedPlugin {
     void failed(Incarnation incarnation, SchedulerEvent event, String sentence) {
         synchronized (this) {
             errors++;
-            reason = "On '%s' it failed: %s".formatted(event.getClass().getSimpleName(), sentence);
+            reason = "Failed to handle '%s': %s".formatted(event.getClass().getSimpleName(), sentence);
         }
         conversation.unanswered(incarnation, event);
     }
@@ -287,7 +287,7 @@ final class HostedPlugin {
         runners.giveUp();
         runners.present().forgetEvents();
         conversation.forgetRequests();
-        refuseReplacement("This master does not lead any more.");
+        refuseReplacement("This master is no longer the leader.");
     }
 
     void tell(FrameworkId frameworkId, Incarnation incarnation, SchedulerEvent event) {
@@ -316,7 +316,7 @@ final class HostedPlugin {
 
     private synchronized void enqueue(PluginWork.Deliver event) {
         if (runs(event.incarnation()) && !runners.present().enqueue(event)) {
-            punish("It did not keep up: %d events waited for it."
+            punish("The plugin did not keep up: %d events were queued."
                     .formatted(runners.present().waiting()));
         }
     }
@@ -412,7 +412,7 @@ final class HostedPlugin {
         if (!stage.runs()) {
             return;
         }
-        LOG.warn("Plugin '{}' is stopped: {}", id.value(), why);
+        LOG.warn("Stopped plugin '{}': {}", id.value(), why);
         reason = why;
         runners.present().forgetEvents();
         conversation.breakOff("Plugin '%s' was stopped: %s".formatted(id.value(), why));
@@ -510,7 +510,7 @@ final class HostedPlugin {
             closed = true;
             stage.over();
             conversation.begin(IncarnationStage.NOBODY);
-            conversation.breakOff("Plugin '%s' is gone.".formatted(id.value()));
+            conversation.breakOff("Plugin '%s' is no longer available.".formatted(id.value()));
             runners.close();
             runners.failed("Plugin '%s' is being removed.".formatted(id.value()));
         }

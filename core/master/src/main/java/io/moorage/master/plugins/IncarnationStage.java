@@ -41,7 +41,7 @@ final class IncarnationStage {
     /** The next incarnation; its number counts within the epoch, from 1. */
     Incarnation begin(Epoch epoch) {
         if (stage != Stage.IDLE) {
-            throw new IllegalStateException("An incarnation is %s already.".formatted(stage));
+            throw new IllegalStateException("The plugin instance is already %s.".formatted(stage));
         }
         long number = incarnation.epoch().equals(epoch) ? incarnation.startNumber() + 1 : 1;
         incarnation = new Incarnation(epoch, number);

@@ -64,7 +64,7 @@ final class PathPrefixes {
     static Optional<String> problem(PluginId id, SchedulerDescription description) {
         var prefixes = description.pathPrefixes();
         if (prefixes.size() > PluginHostConfig.PATH_PREFIXES_MAX) {
-            return Optional.of("It claims %d paths, at most %d are allowed."
+            return Optional.of("The plugin claims %d paths (limit %d)."
                     .formatted(prefixes.size(), PluginHostConfig.PATH_PREFIXES_MAX));
         }
         for (var prefix : prefixes) {
@@ -72,12 +72,12 @@ final class PathPrefixes {
                     || prefix.length() > LENGTH_MAX
                     || !prefix.startsWith("/")
                     || prefix.endsWith("/")) {
-                return Optional.of("It claims the path '%s', which must begin with a slash and end without one."
+                return Optional.of("The plugin claims invalid path '%s': a path must start with a slash and must not end with one."
                         .formatted(prefix));
             }
             if (Stream.concat(OURS.stream(), MESOS.stream()).anyMatch(ours -> overlap(prefix, ours))
                     && !itsOwn(id, prefix)) {
-                return Optional.of("It claims the path '%s', which is the master's own.".formatted(prefix));
+                return Optional.of("The plugin claims path '%s', which is reserved for the master.".formatted(prefix));
             }
         }
         return Optional.empty();

@@ -95,7 +95,7 @@ final class PluginActions {
                         ? unknown(id)
                         : new PluginActionException(
                                 RefusalCode.CALLER_STALE,
-                                "Cannot remove plugin '%s': it comes with Moorage. A zip of your own with this id takes its place: moor plugin install FILE."
+                                "Cannot remove plugin '%s': it is bundled with Moorage. To replace it, install a zip with the same ID: moor plugin install FILE."
                                         .formatted(id.value()));
             }
             var last = host.plugin(id)
@@ -152,7 +152,7 @@ final class PluginActions {
         wanted.run(() -> {
             try {
                 if (!host.led().leads()) {
-                    throw new PluginActionException(RefusalCode.CAPACITY_QUEUE_FULL, "This master does not lead.");
+                    throw new PluginActionException(RefusalCode.CAPACITY_QUEUE_FULL, "This master is not the leader.");
                 }
                 action.run(answer);
             } catch (PluginActionException | IOException | RuntimeException e) {
@@ -165,7 +165,7 @@ final class PluginActions {
     private static PluginActionException unknown(PluginId id) {
         return new PluginActionException(
                 RefusalCode.CALLER_NOT_FOUND,
-                "There is no plugin '%s'. 'moor plugin list' shows those that are.".formatted(id.value()));
+                "Plugin '%s' not found. Run 'moor plugin list' to list plugins.".formatted(id.value()));
     }
 
     private void checkFree(PluginId id) throws PluginActionException {
@@ -176,7 +176,7 @@ final class PluginActions {
         if (leaving || wanted.isClaimed(id)) {
             throw new PluginActionException(
                     RefusalCode.CALLER_STALE,
-                    "Plugin '%s' is being installed or removed. Try again when that is done.".formatted(id.value()));
+                    "Plugin '%s' is being installed or removed. Retry when that has finished.".formatted(id.value()));
         }
     }
 
@@ -192,11 +192,11 @@ final class PluginActions {
         }
         var cause =
                 error instanceof CompletionException wrapped && wrapped.getCause() != null ? wrapped.getCause() : error;
-        var after = host.plugin(id).isPresent() ? " What ran before runs on." : "";
+        var after = host.plugin(id).isPresent() ? " The previous version is still running." : "";
         var refusal = host.led().leads()
                 ? new PluginActionException(
                         RefusalCode.CALLER_STALE, "Cannot %s: %s%s".formatted(what, cause.getMessage(), after))
-                : new PluginActionException(RefusalCode.CAPACITY_QUEUE_FULL, "This master does not lead any more.");
+                : new PluginActionException(RefusalCode.CAPACITY_QUEUE_FULL, "This master is no longer the leader.");
         Runnable refuse = () -> answer.completeExceptionally(refusal);
         await(() -> goesOn(id), refuse, refuse, deadline());
     }
@@ -215,7 +215,7 @@ final class PluginActions {
                 () -> answer.complete(status.get()),
                 () -> answer.completeExceptionally(new PluginActionException(
                         RefusalCode.CAPACITY_QUEUE_FULL,
-                        "It is not done within %s. Whether it took effect is unknown; 'moor plugin list' shows it."
+                        "The operation did not finish within %s and may or may not have taken effect. Check with 'moor plugin list'."
                                 .formatted(AWAIT_MAX))),
                 deadline());
     }

@@ -63,7 +63,7 @@ final class PluginFolder {
                     now.put(file, stable ? new Seen(fresh.bytes(), fresh.modified(), Optional.of(read(file))) : fresh);
                 }
             } catch (IOException e) {
-                LOG.debug("'{}' went away while it was looked at.", file, e);
+                LOG.debug("'{}' disappeared while being read.", file, e);
             }
         }
         seen = now;
@@ -80,7 +80,7 @@ final class PluginFolder {
                     .limit(PluginHostConfig.ZIPS_MAX)
                     .toList();
         } catch (IOException e) {
-            LOG.warn("The plugins in '{}' cannot be listed.", folder, e);
+            LOG.warn("Cannot list the plugins in '{}'.", folder, e);
             return List.of();
         }
     }
@@ -89,7 +89,7 @@ final class PluginFolder {
         try {
             return new Readable(PluginZip.read(file));
         } catch (IOException | PluginRefusedException e) {
-            var sentence = "Plugin '%s' cannot be loaded: %s".formatted(file, e.getMessage());
+            var sentence = "Cannot load plugin '%s': %s".formatted(file, e.getMessage());
             LOG.warn("{}", sentence);
             return new Unreadable(PluginStatus.unreadable(file, bundled, sentence));
         }

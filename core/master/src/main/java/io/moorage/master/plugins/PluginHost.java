@@ -142,7 +142,7 @@ public final class PluginHost implements AutoCloseable {
     }
 
     HostLinks hosts() {
-        return java.util.Objects.requireNonNull(hosts, "said before load");
+        return java.util.Objects.requireNonNull(hosts, "must be set before load");
     }
 
     List<HostedPlugin> hosted() {
@@ -257,7 +257,7 @@ public final class PluginHost implements AutoCloseable {
     public List<String> missing() {
         var missing = new ArrayList<String>();
         if (led.leads() && !wanted.settled()) {
-            missing.add("plugins: those in '%s' are being read".formatted(config.pluginsDir()));
+            missing.add("plugins in '%s' are still loading".formatted(config.pluginsDir()));
         }
         for (var plugin : byId.values()) {
             var status = plugin.status();

@@ -17,7 +17,7 @@ final class PluginPaths {
         for (var prefix : prefixes) {
             for (var route : routes) {
                 if (route.plugin() != plugin && PathPrefixes.overlap(prefix, route.prefix())) {
-                    throw new PluginRefusedException("It claims the path '%s', plugin '%s' has '%s'."
+                    throw new PluginRefusedException("The plugin claims path '%s', but plugin '%s' already serves '%s'."
                             .formatted(prefix, route.plugin().id().value(), route.prefix()));
                 }
             }

@@ -103,7 +103,7 @@ final class PluginRunner {
             return false;
         } catch (Throwable e) {
             var sentence =
-                    "Plugin '%s' cannot be loaded: %s".formatted(source.id().value(), PluginFailure.sentence(e));
+                    "Cannot load plugin '%s': %s".formatted(source.id().value(), PluginFailure.sentence(e));
             LOG.warn("{}", sentence, PluginFailure.of(e));
             owner.notOpened(this, sentence);
             return false;
@@ -131,7 +131,7 @@ final class PluginRunner {
             scheduler = Objects.requireNonNull(guard.call(() -> factory.create(start)), "create() returned null");
         } catch (Throwable e) {
             scheduler = null;
-            var sentence = "Plugin '%s' could not make its scheduler: %s"
+            var sentence = "Plugin '%s' could not create its scheduler: %s"
                     .formatted(source.id().value(), PluginFailure.sentence(e));
             LOG.warn("{}", sentence, PluginFailure.of(e));
             owner.notCreated(this, incarnation, sentence);
@@ -177,7 +177,7 @@ final class PluginRunner {
             }
         } catch (Throwable e) {
             LOG.warn(
-                    "Plugin '{}' failed on '{}'; the event is lost to it.",
+                    "Plugin '{}' failed to handle '{}'; the event will not be redelivered.",
                     source.id().value(),
                     event.getClass().getSimpleName(),
                     PluginFailure.of(e));
@@ -204,7 +204,7 @@ final class PluginRunner {
             try {
                 last.release().close();
             } catch (Throwable e) {
-                LOG.warn("Plugin '{}' did not let go of its code.", source.id().value(), PluginFailure.of(e));
+                LOG.warn("Cannot unload plugin '{}'.", source.id().value(), PluginFailure.of(e));
             }
             // Jackson is shared, and remembers the types that it has seen.
             TypeFactory.defaultInstance().clearCache();
@@ -266,7 +266,7 @@ final class PluginRunner {
         if (!guard.becameLate(timeout)) {
             return false;
         }
-        LOG.warn("Plugin '{}' does not return:{}", source.id().value(), guard.stack());
+        LOG.warn("Plugin '{}' is stuck in a callback:{}", source.id().value(), guard.stack());
         return true;
     }
 

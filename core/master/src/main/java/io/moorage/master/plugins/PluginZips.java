@@ -106,7 +106,7 @@ final class PluginZips implements AutoCloseable {
             default ->
                 throw new PluginActionException(
                         RefusalCode.CALLER_STALE,
-                        "Cannot restart plugin '%s': it does not come from a zip on this host, but from '%s'. Restart it there."
+                        "Cannot restart plugin '%s': it was loaded from '%s', not from a zip on this host. Restart it there."
                                 .formatted(zipped.id().value(), zipped.name()));
         };
         try {
@@ -114,7 +114,7 @@ final class PluginZips implements AutoCloseable {
             if (!zipped.bundled() && !zip.sha256().equals(zipped.sha256())) {
                 throw new PluginActionException(
                         RefusalCode.CALLER_STALE,
-                        "Cannot restart plugin '%s': '%s' has SHA-256 %s, but %s is the one that was installed. To use the new one: moor plugin install %s."
+                        "Cannot restart plugin '%s': '%s' has SHA-256 %s, but the installed version has %s. To use the new zip, run: moor plugin install %s."
                                 .formatted(zip.id().value(), zip.file(), zip.sha256(), zipped.sha256(), zip.file()));
             }
             return source(zip, zipped.bundled(), outOfProcess);
@@ -128,14 +128,14 @@ final class PluginZips implements AutoCloseable {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._+-]{0,199}\\.zip")) {
             throw new PluginActionException(
                     RefusalCode.CALLER_INVALID,
-                    "'file' is the plain name of a zip in '%s', of letters, digits and . _ + -, but is '%s'."
+                    "'file' must be the name of a zip in '%s', using only letters, digits and . _ + -; got '%s'."
                             .formatted(operators.path(), name));
         }
         var file = operators.path().resolve(name);
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new PluginActionException(
                     RefusalCode.CALLER_NOT_FOUND,
-                    "There is no file '%s'. Copy it there first, or run 'moor plugin install FILE' on this host."
+                    "File '%s' not found. Copy it there first, or run 'moor plugin install FILE' on this host."
                             .formatted(file));
         }
         try {
@@ -143,7 +143,7 @@ final class PluginZips implements AutoCloseable {
             if (zip.allocates()) {
                 throw new PluginActionException(
                         RefusalCode.CALLER_INVALID,
-                        "Cannot install '%s' while the master runs: '%s' is an allocator. Put the zip into '%s' and start the master with --allocator %s."
+                        "Cannot install '%s' while the master is running: '%s' is an allocator. Put the zip in '%s' and start the master with --allocator %s."
                                 .formatted(
                                         name,
                                         zip.id().value(),
@@ -153,7 +153,7 @@ final class PluginZips implements AutoCloseable {
             if (!zip.sha256().equalsIgnoreCase(sha256)) {
                 throw new PluginActionException(
                         RefusalCode.CALLER_STALE,
-                        "'%s' has SHA-256 %s, but %s was asked for. Copy it again."
+                        "'%s' has SHA-256 %s; expected %s. Copy the file again."
                                 .formatted(file, zip.sha256(), sha256));
             }
             return zip;
@@ -174,7 +174,7 @@ final class PluginZips implements AutoCloseable {
             }
             return true;
         } catch (IOException e) {
-            LOG.warn("A zip of plugin '{}' cannot be deleted.", id.value(), e);
+            LOG.warn("Cannot delete a zip of plugin '{}'.", id.value(), e);
             return false;
         } finally {
             operators.look(true);

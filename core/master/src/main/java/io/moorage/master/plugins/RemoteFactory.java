@@ -72,7 +72,7 @@ final class RemoteFactory implements SchedulerFactory {
     }
 
     private RemoteFailureException unexpected(FromHost said) {
-        return session.broken("A scheduler host said '%s' to what it was not asked."
+        return session.broken("The scheduler host sent unexpected response '%s'."
                 .formatted(said.getClass().getSimpleName()));
     }
 }

@@ -63,7 +63,7 @@ final class RemoteSource implements PluginSource {
         return opened(
                 place,
                 lost,
-                "No process has hosted it since %s: 'moor plugin host FILE' starts one.".formatted(awaitedSince()),
+                "No process has hosted the plugin since %s. Start one with 'moor plugin host FILE'.".formatted(awaitedSince()),
                 this::ended);
     }
 
@@ -89,7 +89,7 @@ final class RemoteSource implements PluginSource {
         });
         return new Opened(hello.version(), new RemoteFactory(hello.description(), session), () -> {
             released.set(true);
-            session.close("The master hosts it no longer; 'moor plugin list' says why.");
+            session.close("The master is no longer hosting the plugin. Run 'moor plugin list' for the reason.");
         });
     }
 

@@ -74,11 +74,11 @@ final class WantedPlugins implements AutoCloseable {
                 try {
                     action.run();
                 } catch (RuntimeException e) {
-                    LOG.error("The plugins could not be settled.", e);
+                    LOG.error("Cannot reconcile plugins.", e);
                 }
             });
         } catch (RejectedExecutionException closed) {
-            LOG.debug("The master is being closed.", closed);
+            LOG.debug("The master is shutting down.", closed);
         }
     }
 
@@ -160,7 +160,7 @@ final class WantedPlugins implements AutoCloseable {
         if (wanted.isEmpty()) {
             if (!isClaimed(id)) {
                 var zip = found.getFirst();
-                LOG.info("Plugin '{}' was found in '{}'; its SHA-256 is pinned.", id.value(), zip.file());
+                LOG.info("Found plugin '{}' in '{}' and pinned its SHA-256.", id.value(), zip.file());
                 submit(new Command.InstallPlugin(id, zip.version(), zip.sha256()));
             }
             return Optional.empty();
@@ -191,7 +191,7 @@ final class WantedPlugins implements AutoCloseable {
                                             || Files.exists(Path.of(
                                                     hosted.get().source().name()))
                                     ? ""
-                                    : "It runs on, but after a restart of the master it will not: its zip is no longer in '%s'. Put it back with 'moor plugin install FILE', or end this with 'moor plugin remove %s'."
+                                    : "The plugin is running but will not survive a master restart: its zip is no longer in '%s'. Restore it with 'moor plugin install FILE', or remove the plugin with 'moor plugin remove %s'."
                                             .formatted(zips.path(), id.value()));
             return Optional.empty();
         }
@@ -208,7 +208,7 @@ final class WantedPlugins implements AutoCloseable {
                         release(id);
                         if (error != null) {
                             gaveWay.put(id, wanted.sha256());
-                            LOG.warn("Plugin '{}' runs on as it was: {}", id.value(), error.getMessage());
+                            LOG.warn("Plugin '{}' keeps running unchanged: {}", id.value(), error.getMessage());
                         }
                     }));
         }
@@ -217,9 +217,9 @@ final class WantedPlugins implements AutoCloseable {
 
     PluginStatus missing(PluginId id, WantedPlugin wanted, List<PluginZip> found) {
         var sentence = found.isEmpty()
-                ? "Plugin '%s' cannot be loaded: its zip, version %s with SHA-256 %s, is not in '%s'. Put it back with 'moor plugin install FILE', or end this with 'moor plugin remove %s'."
+                ? "Cannot load plugin '%s': its zip (version %s, SHA-256 %s) is not in '%s'. Restore it with 'moor plugin install FILE', or remove the plugin with 'moor plugin remove %s'."
                         .formatted(id.value(), wanted.version(), wanted.sha256(), zips.path(), id.value())
-                : "Plugin '%s' is not loaded: '%s' has SHA-256 %s, but %s is the one that was installed. To use the new one: moor plugin install %s."
+                : "Cannot load plugin '%s': '%s' has SHA-256 %s, but the installed version has %s. To use the new zip, run: moor plugin install %s."
                         .formatted(
                                 id.value(),
                                 found.getFirst().file(),
@@ -263,7 +263,7 @@ final class WantedPlugins implements AutoCloseable {
 
     void submit(Command command) {
         if (!host.offer(command)) {
-            LOG.debug("The loop takes no command now; the next look tries again.");
+            LOG.debug("The main loop is not accepting commands; retrying on the next scan.");
         }
     }
 
@@ -279,12 +279,12 @@ final class WantedPlugins implements AutoCloseable {
                     .whenComplete((done, error) -> run(() -> {
                         release(id);
                         if (error != null) {
-                            LOG.warn("Plugin '{}' is not where it should be: {}", id.value(), error.getMessage());
+                            LOG.warn("Cannot move plugin '{}' to its configured process: {}", id.value(), error.getMessage());
                         }
                     }));
         } catch (PluginActionException | IOException e) {
             release(id);
-            LOG.warn("Plugin '{}' is not where it should be: {}", id.value(), e.getMessage());
+            LOG.warn("Cannot move plugin '{}' to its configured process: {}", id.value(), e.getMessage());
         }
     }
 

@@ -11,7 +11,7 @@ final class ConstraintMessages {
 
     static OfferConstraints read(Message role) throws WireException {
         if (role.messages("groups").isEmpty()) {
-            throw new WireException("The offer constraints of a role have at least one group, but these have none.");
+            throw new WireException("The offer constraints of a role must have at least one group.");
         }
         return new OfferConstraints(role.messages("groups").stream()
                 .map(group -> new OfferConstraints.Group(group.messages("attribute_constraints").stream()
@@ -36,7 +36,7 @@ final class ConstraintMessages {
                     case "ZONE" -> new OfferConstraints.Zone();
                     default ->
                         throw new IllegalArgumentException(
-                                "An offer constraint selects an attribute, HOSTNAME, REGION or ZONE, but one selects nothing.");
+                                "An offer constraint must select an attribute, HOSTNAME, REGION or ZONE.");
                 };
     }
 
@@ -54,7 +54,7 @@ final class ConstraintMessages {
         } else if (predicate.has("text_not_matches")) {
             return new OfferConstraints.TextNotMatches(inner(predicate, "text_not_matches", "regex"));
         }
-        throw new IllegalArgumentException("An offer constraint has a predicate, but one has none.");
+        throw new IllegalArgumentException("An offer constraint must have a predicate.");
     }
 
     private static String inner(Message predicate, String name, String field) {

@@ -70,7 +70,7 @@ public final class FrameworkMessages {
     static Set<Role> suppressed(Message subscribe, FrameworkInfo info) throws WireException {
         var suppressed = roles(subscribe.texts("suppressed_roles"));
         if (!info.roles().containsAll(suppressed)) {
-            throw new WireException("Suppressed roles are some of the framework's, but of { %s } it has only { %s }."
+            throw new WireException("Suppressed roles { %s } must be a subset of the framework's roles { %s }."
                     .formatted(names(suppressed), names(info.roles())));
         }
         return suppressed;
@@ -116,7 +116,7 @@ public final class FrameworkMessages {
                 .findFirst();
         if (twice.isPresent()) {
             throw new IllegalArgumentException(
-                    "'FrameworkInfo.roles' has '%s' more than once. Name each role once.".formatted(twice.get()));
+                    "'FrameworkInfo.roles' contains '%s' more than once. Remove the duplicate.".formatted(twice.get()));
         }
         return several
                 ? roles.stream().map(Role::new).toList()
@@ -144,7 +144,7 @@ public final class FrameworkMessages {
                 var role = new Role(ofRole.getKey());
                 if (!roles.contains(role)) {
                     throw new IllegalArgumentException(
-                            "'offer_constraints' are for role '%s', but the framework is only in { %s }."
+                            "'offer_constraints' refers to role '%s', but the framework's roles are { %s }."
                                     .formatted(role.value(), names(roles)));
                 }
                 terms.put(
@@ -167,12 +167,12 @@ public final class FrameworkMessages {
                 .toList();
         if (sets.size() > MinAllocatable.SETS_MAX) {
             throw new IllegalArgumentException(
-                    "Invalid 'min_allocatable_resources': there are %d sets of quantities, and %d are possible"
+                    "Invalid 'min_allocatable_resources': got %d sets of quantities (limit %d)"
                             .formatted(sets.size(), MinAllocatable.SETS_MAX));
         }
         if (sets.stream().anyMatch(Map::isEmpty)) {
             throw new IllegalArgumentException(
-                    "Invalid 'min_allocatable_resources': a set of quantities is empty. Name an amount in it, or leave it out.");
+                    "Invalid 'min_allocatable_resources': a set of quantities is empty. Add a quantity or remove the set.");
         }
         return new MinAllocatable(sets);
     }
@@ -183,7 +183,7 @@ public final class FrameworkMessages {
             double amount = scalar.decimal("value").orElseThrow();
             if (!(amount >= 0)) {
                 throw new IllegalArgumentException(
-                        "Invalid 'min_allocatable_resources': '%s' is %s, and an amount is not negative"
+                        "Invalid 'min_allocatable_resources': '%s' is %s, but must not be negative"
                                 .formatted(name, amount));
             }
             amounts.put(name, Scalar.of(amount));

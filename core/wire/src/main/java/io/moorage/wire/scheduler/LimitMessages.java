@@ -26,16 +26,16 @@ final class LimitMessages {
     private static void require(String name, double limit, Resources resources) {
         if (!LIMITED.contains(name)) {
             throw new IllegalArgumentException(
-                    "Task has a limit for '%s'. Only 'cpus' and 'mem' can have one.".formatted(name));
+                    "Task has a limit for '%s'. Limits are only supported for 'cpus' and 'mem'.".formatted(name));
         }
         double requested = resources.flattened().thousandths(name) / THOUSAND;
         if (requested == 0) {
             throw new IllegalArgumentException(
-                    "Task has a limit for '%1$s', but asks for no '%1$s'. Ask for some.".formatted(name));
+                    "Task has a limit for '%1$s' but does not request any. Add '%1$s' to its resources.".formatted(name));
         }
         if (!(limit >= requested)) { // no number is not enough either
             throw new IllegalArgumentException(
-                    "Task has a limit of %s for '%s', which is less than the %s that it asks for. Raise it or ask for less."
+                    "Task has a limit of %s for '%s', which is less than its request of %s. Raise the limit or lower the request."
                             .formatted(limit, name, requested));
         }
     }

@@ -69,7 +69,7 @@ final class OperationMessages {
                     convert(operation, new ResourceOperation.Destroy(read(of(operation, "destroy"), "volumes")));
                 case "GROW_VOLUME" -> convert(operation, grow(of(operation, "grow_volume")));
                 case "SHRINK_VOLUME" -> convert(operation, shrink(of(operation, "shrink_volume")));
-                default -> throw new WireException("Operations of type %s are not served.".formatted(type));
+                default -> throw new WireException("Operations of type %s are not supported.".formatted(type));
             }
         } catch (WireException | IllegalArgumentException | ArithmeticException e) {
             inError(operation, String.valueOf(e.getMessage()));
@@ -80,7 +80,7 @@ final class OperationMessages {
         if (operation.has("id")) {
             refuse(
                     tasks,
-                    "An operation of type LAUNCH has no 'id': what becomes of its tasks is told by updates of their own. Leave it out.");
+                    "A LAUNCH operation must not have an 'id': its outcome is reported through task status updates. Remove the field.");
             return;
         }
         operations.add(
@@ -117,7 +117,7 @@ final class OperationMessages {
             if (role.isPresent()
                     && framework.roles().stream().noneMatch(own -> own.value().equals(role.get()))) {
                 throw new WireException(
-                        "Resource '%s' is said to be allocated to role '%s', which the framework is not in. Say what the offer says, or nothing."
+                        "Resource '%s' is allocated to role '%s', which the framework is not subscribed to. Use the role from the offer, or omit it."
                                 .formatted(resource.text("name").orElseThrow(), role.get()));
             }
         }
@@ -132,7 +132,7 @@ final class OperationMessages {
     private void launchGroup(Message group) {
         refuse(
                 group.message("task_group").orElseThrow().messages("tasks"),
-                "Moorage does not serve groups of tasks. Launch them one by one.");
+                "Moorage does not support task groups. Launch the tasks individually.");
     }
 
     /** All of them are in error. */
@@ -168,7 +168,7 @@ final class OperationMessages {
         var read = ResourceMessages.read(List.of(message.message(field).orElseThrow()));
         return read.stream()
                 .findFirst()
-                .orElseThrow(() -> new WireException("The operation's '%s' is nothing.".formatted(field)));
+                .orElseThrow(() -> new WireException("The operation's '%s' must be greater than 0.".formatted(field)));
     }
 
     private static Resources read(Message message, String field) throws WireException {

@@ -79,7 +79,7 @@ public final class Subscriptions {
         }
         if (byIncarnation.size() >= STREAMS_MAX) {
             return new Verdict.Refused(
-                    503, "This master serves at most %d streams of frameworks.".formatted(STREAMS_MAX));
+                    503, "Too many framework streams (limit %d).".formatted(STREAMS_MAX));
         }
         var subscribe = call.message("subscribe").orElseThrow();
         try {
@@ -279,7 +279,7 @@ public final class Subscriptions {
                         FrameworkMessages.read(call.message("update_framework").orElseThrow());
                 subscription.described = described(call);
             } catch (WireException e) {
-                throw new IllegalStateException("What took effect was legal.", e);
+                throw new IllegalStateException("A framework update that was already applied failed validation.", e);
             }
         }
     }

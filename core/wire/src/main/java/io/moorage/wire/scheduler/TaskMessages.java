@@ -47,7 +47,7 @@ final class TaskMessages {
                         "Task should have at least one (but not both) of CommandInfo or ExecutorInfo present");
             }
             if (task.has("executor")) {
-                throw unserved("'executor'", "Give it a command.");
+                throw unserved("'executor'", "Specify a command instead.");
             }
             task.messages("resources").forEach(TaskMessages::requireSome);
             var resources = ResourceMessages.read(task.messages("resources"));
@@ -76,7 +76,7 @@ final class TaskMessages {
         var amount = resource.message("scalar").flatMap(scalar -> scalar.decimal("value"));
         if (amount.isPresent() && Scalar.of(amount.get()).thousandths() == 0) {
             throw new IllegalArgumentException(
-                    "Resource '%s:%s' is invalid: Invalid scalar resource: value <= 0. Ask for at least 0.001, or leave it out."
+                    "Resource '%s:%s' is invalid: Invalid scalar resource: value <= 0. Request at least 0.001, or omit the resource."
                             .formatted(
                                     resource.text("name").orElseThrow(),
                                     BigDecimal.valueOf(amount.get())
@@ -110,7 +110,7 @@ final class TaskMessages {
     }
 
     private static IllegalArgumentException unserved(String what, String instead) {
-        return new IllegalArgumentException("Moorage does not serve %s of a task. %s".formatted(what, instead));
+        return new IllegalArgumentException("Moorage does not support %s for tasks. %s".formatted(what, instead));
     }
 
     static CommandInfo command(Message command) {
@@ -118,7 +118,7 @@ final class TaskMessages {
         command.message("environment")
                 .ifPresent(all -> all.messages("variables").forEach(variable -> {
                     if (variable.has("secret")) {
-                        throw unserved("secrets in the environment", "Give a value.");
+                        throw unserved("secrets in the environment", "Specify a plain value.");
                     }
                     environment.put(
                             variable.text("name").orElseThrow(),
@@ -151,11 +151,11 @@ final class TaskMessages {
         var container = described.get();
         for (var field : UNSERVED_OF_CONTAINER) {
             if (container.has(field)) {
-                throw unserved("'container.%s'".formatted(field), "Leave it out.");
+                throw unserved("'container.%s'".formatted(field), "Remove the field.");
             }
         }
         if (container.messages("network_infos").stream().anyMatch(network -> network.has("name"))) {
-            throw unserved("networks by name", "Use HOST, BRIDGE or NONE.");
+            throw unserved("named networks", "Use HOST, BRIDGE or NONE.");
         }
         var docker = container.message("docker");
         if (docker.isPresent()) {
@@ -163,14 +163,14 @@ final class TaskMessages {
         }
         if (container.message("mesos").filter(mesos -> mesos.has("image")).isPresent()
                 || !container.messages("volumes").isEmpty()) {
-            throw unserved("images and volumes of containers of type MESOS", "Use the type DOCKER.");
+            throw unserved("images and volumes in MESOS containers", "Use a DOCKER container.");
         }
         return Optional.empty();
     }
 
     private static ContainerInfo docker(Message container, Message docker) {
         if (docker.has("volume_driver")) {
-            throw unserved("'volume_driver'", "Use volumes of the host.");
+            throw unserved("'volume_driver'", "Use host volumes.");
         }
         var network = docker.text("network").orElse("HOST");
         if (network.equals("USER")) {
@@ -207,10 +207,10 @@ final class TaskMessages {
 
     private static ContainerInfo.Volume volume(Message volume) {
         if (volume.has("image") || volume.has("source")) {
-            throw unserved("volumes other than of the host", "Give a host_path.");
+            throw unserved("volumes other than host volumes", "Specify a host_path.");
         }
         return new ContainerInfo.Volume(
-                volume.text("host_path").orElseThrow(() -> unserved("volumes without a host_path", "Give one.")),
+                volume.text("host_path").orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
                 volume.text("container_path").orElseThrow(),
                 volume.text("mode").filter("RO"::equals).isPresent());
     }
