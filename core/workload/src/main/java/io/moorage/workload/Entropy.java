@@ -5,8 +5,8 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * As many random bits as one event needs, drawn from the 64 that came with it (SplitMix64, Steele et al. 2014): the same event brings
- * the same bits again. Not for secrets.
+ * A deterministic random generator seeded with the 64 bits delivered with an event (SplitMix64, Steele et al. 2014).
+ * Replaying the event produces the same values. Not suitable for secrets.
  */
 @Experimental(since = "0.1")
 public final class Entropy {
@@ -24,17 +24,17 @@ public final class Entropy {
         return z ^ (z >>> 31);
     }
 
-    /** From 0 to one less than the bound, which must be positive. */
+    /** Returns a value from 0 (inclusive) to {@code bound} (exclusive). The bound must be positive. */
     public long below(long bound) {
         return Math.floorMod(next(), bound);
     }
 
-    /** Eight hexadecimal digits that tell things apart which share a name and a time. */
+    /** Returns eight hexadecimal digits, for distinguishing IDs that share a name and a timestamp. */
     public String hex() {
         return HexFormat.of().toHexDigits((int) next());
     }
 
-    /** Of version 4, so that clients that check take it. */
+    /** Returns a well-formed version 4 UUID, so that clients that validate UUIDs accept it. */
     public String uuid() {
         long high = (next() & ~0xF000L) | 0x4000L;
         long low = (next() & 0x3FFFFFFFFFFFFFFFL) | 0x8000000000000000L;

@@ -4,11 +4,11 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskId;
 
-/** A task that was launched and has not ended, as a scheduler keeps it. */
+/** A scheduler's record of a task that was launched and has not terminated. */
 @Experimental(since = "0.1")
 public interface LaunchedTask {
     TaskId taskId();
 
-    /** The agent that it was launched on; a task never moves. */
+    /** Returns the agent on which the task was launched. A task never changes agents. */
     AgentId agentId();
 }

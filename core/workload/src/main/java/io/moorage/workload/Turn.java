@@ -16,7 +16,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** One event being dealt with: its time, its random bits, and the calls gathered so far. For one thread and one event. */
+/**
+ * The context for handling one event: its time, its randomness and the calls collected so far. A turn is confined to
+ * one thread and is not reused.
+ */
 @Experimental(since = "0.1")
 public final class Turn {
     private final Instant now;
@@ -29,7 +32,7 @@ public final class Turn {
         entropy = new Entropy(delivery.entropy());
     }
 
-    /** In whole milliseconds. */
+    /** Returns the time of the event, truncated to milliseconds. */
     public Instant now() {
         return now;
     }
@@ -38,7 +41,7 @@ public final class Turn {
         return entropy;
     }
 
-    /** Calls are carried out together and in this order. */
+    /** Adds a call to the batch. Calls are applied together, in the order in which they were added. */
     public void call(SchedulerCall call) {
         calls.add(call);
     }
@@ -51,7 +54,10 @@ public final class Turn {
         call(new Kill(taskId, agentId, Optional.empty()));
     }
 
-    /** Asks what has become of these tasks; of none, nothing is asked (to Mesos an empty list means all). */
+    /**
+     * Requests the state of the given tasks. Does nothing for an empty collection, because Mesos treats an empty list
+     * as all tasks.
+     */
     public void reconcile(Collection<? extends LaunchedTask> tasks) {
         if (!tasks.isEmpty()) {
             var references = new ArrayList<TaskReference>(tasks.size());

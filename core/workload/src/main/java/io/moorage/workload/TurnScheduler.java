@@ -23,12 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A scheduler whose every event is one turn and one batch: the event or the request is dealt with, then the turn is settled. Called by
- * its host from one thread at a time; none of its methods may block.
+ * A base class for schedulers that handle each event in one {@link Turn}. It dispatches the event or HTTP request,
+ * calls {@link #settle} and returns the collected batch. The host calls it from one thread at a time, and no method may
+ * block.
  */
 @Experimental(since = "0.1")
 public abstract class TurnScheduler implements Scheduler {
-    /** Where the master passes on what it is asked of work that waits: the plugin's id and the work's follow. */
+    /** The path prefix of explain requests forwarded by the master. The plugin ID and workload ID follow it. */
     public static final String EXPLAIN_PATH = "/moorage/v1/explain/work/";
 
     /** A week, as Marathon's and Chronos' default. */
@@ -37,9 +38,9 @@ public abstract class TurnScheduler implements Scheduler {
     private final Logger log = System.getLogger(getClass().getName());
 
     /**
-     * A framework of the role '*' whose tasks run on for a week without a master.
+     * Describes a framework in role {@code *} with a failover timeout of one week.
      *
-     * @param pathPrefixes what is asked below them is passed on to the scheduler
+     * @param pathPrefixes the HTTP path prefixes to forward to the scheduler
      */
     public static SchedulerDescription describe(String name, List<String> pathPrefixes) {
         var capabilities = Set.of(
@@ -62,21 +63,21 @@ public abstract class TurnScheduler implements Scheduler {
         return turn.toBatch();
     }
 
-    /** Deals with an event that is no request. What it throws goes to the host, which shows it. */
+    /** Handles any event other than an HTTP request. Exceptions propagate to the host, which reports them. */
     protected abstract void on(Turn turn, SchedulerEvent event);
 
-    /** Answers a request; if it throws, that is logged and {@link #failure()} is the answer. */
+    /** Handles an HTTP request. If this method throws, the exception is logged and {@link #failure()} is sent. */
     protected abstract Response answer(Turn turn, Request request);
 
-    /** What is answered where {@link #answer} fell over a bug. */
+    /** Returns the response to send when {@link #answer} throws unexpectedly. */
     protected abstract Response failure();
 
-    /** The end of each turn, also after a request that failed: what changed is acted upon, and put. */
+    /** Acts on the turn's changes and stores them. Called at the end of every turn, even after a failed request. */
     protected abstract void settle(Turn turn);
 
     /**
-     * What waits under that id, for whoever asks the master why: {@link io.moorage.workload.offer.WaitingWork} writes it. Absent if
-     * nothing of that id is known.
+     * Explains why a workload is waiting, in the format of {@link io.moorage.workload.offer.WaitingWork}. Returns empty
+     * if the ID is unknown.
      */
     protected Optional<JsonNode> waiting(Turn turn, String id) {
         return Optional.empty();

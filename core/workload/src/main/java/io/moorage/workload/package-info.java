@@ -1,4 +1,4 @@
-/** What every scheduler needs: the turn in which an event is dealt with, its random bits, its timer. */
+/** Basic building blocks for schedulers: per-event turns, deterministic randomness and a wake-up timer. */
 @NullMarked
 package io.moorage.workload;
 

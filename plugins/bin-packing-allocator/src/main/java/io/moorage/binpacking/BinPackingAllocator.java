@@ -14,9 +14,10 @@ import java.util.Optional;
 import org.pf4j.Extension;
 
 /**
- * Best fit: whoever is furthest behind is offered the agent on which the least is free, of those that are in use, and one that is not
- * in use only where it refuses these or may not have them. It is offered the next when it has answered: with many offers in hand it
- * would choose among agents itself.
+ * A best-fit allocator. The claimant furthest below its fair share is offered the in-use agent with the fewest free
+ * resources. It is offered an idle agent only if it has declined, or is ineligible for, every agent in use.
+ *
+ * <p>Each claimant gets one offer at a time. With several offers, the framework would choose the agent itself.
  */
 @Extension
 public final class BinPackingAllocator implements SnapshotAllocator {
@@ -36,7 +37,10 @@ public final class BinPackingAllocator implements SnapshotAllocator {
         return draft.plan();
     }
 
-    /** Only who has an offer to answer is passed over; whoever else may have something gets the fullest agent that it may have. */
+    /**
+     * Explains the only case in which an eligible claimant is skipped: it has an outstanding offer. Every other
+     * claimant gets the fullest agent for which it is eligible.
+     */
     @Override
     public Optional<LeftReason> whyLeft(AllocationSnapshot snapshot, OfferableAgent agent, Claimant claimant) {
         if (claimant.offersHeld() >= OFFERS_AT_ONCE) {

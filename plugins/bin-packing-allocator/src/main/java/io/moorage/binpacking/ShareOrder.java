@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Who is further behind: where the ways of two claimants through the tree of roles part, the one whose side has the smaller dominant
- * share over its weight, then the one that was offered less often, then by name (Ghodsi et al., NSDI 2011).
+ * An ordering of claimants by dominant resource fairness (Ghodsi et al., NSDI 2011). Two claimants are compared at the
+ * point where their paths in the role tree diverge: by dominant share divided by weight, then by number of offers
+ * received, then by name. Smaller values come first.
  */
 final class ShareOrder implements Comparator<Claimant> {
     private final AllocationSnapshot snapshot;
@@ -24,7 +25,7 @@ final class ShareOrder implements Comparator<Claimant> {
     private final Map<String, Node> nodes = new HashMap<>();
     private final Map<Claimant, List<Node>> ways = new HashMap<>();
 
-    /** A role, its own frameworks together, or one of these. */
+    /** A node of the share tree: a role, the group of frameworks directly in a role, or one framework. */
     private final class Node {
         private final String name;
         private final double weight;
@@ -87,7 +88,7 @@ final class ShareOrder implements Comparator<Claimant> {
                 : (double) thousandths / all.thousandths();
     }
 
-    /** The largest part of the cluster that these are of any resource. */
+    /** Returns the dominant share: the largest fraction of the cluster's total for any of the resources. */
     double dominant(Resources some) {
         double dominant = 0;
         for (var amount : some.flattened().byName().entrySet()) {

@@ -1,4 +1,4 @@
-/** An allocator that fills agents before it begins with others. */
+/** An allocator that fills agents in use before offering idle ones. */
 @NullMarked
 package io.moorage.binpacking;
 

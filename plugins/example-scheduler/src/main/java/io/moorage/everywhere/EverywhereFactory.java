@@ -12,22 +12,25 @@ import java.util.List;
 import java.util.Set;
 import org.pf4j.Extension;
 
-/** What the master looks for in the zip: {@code @Extension} makes the compiler write META-INF/extensions.idx, which names it. */
+/**
+ * The plugin's entry point. {@code @Extension} makes the compiler list this class in {@code META-INF/extensions.idx},
+ * where the master finds it.
+ */
 @Extension
 public final class EverywhereFactory implements SchedulerFactory {
-    /** Below /moorage/v1 a plugin may answer for its own id, which stands in plugin.properties. */
+    /** A plugin may serve {@code /moorage/v1/ID}, where the ID comes from {@code plugin.properties}. */
     static final String PATH = "/moorage/v1/everywhere";
 
     @Override
     public SchedulerDescription describe() {
-        var failoverTimeout = Duration.ofDays(7); // for so long tasks run on while no master leads or the zip is broken
-        var able = Set.of(FrameworkCapability.PARTITION_AWARE); // an agent out of reach is not an agent lost
-        // Its name, the agents' own user, whose share it lives on; no host and no web page of its own.
+        var failoverTimeout = Duration.ofDays(7); // how long tasks survive with no leader or with a broken plugin zip
+        var able = Set.of(FrameworkCapability.PARTITION_AWARE); // report unreachable tasks as such, not as lost
+        // The empty strings mean: run as the agent's user, no hostname, no web UI.
         var framework = new FrameworkInfo("everywhere", "", List.of(Role.DEFAULT), failoverTimeout, able, "", "");
         return new SchedulerDescription(framework, List.of(PATH));
     }
 
-    /** Called at each start, and whenever this master begins to lead. All that is known then is what was put before. */
+    /** Called at each start and whenever this master becomes leader. Only stored state carries over. */
     @Override
     public Scheduler create(Start start) {
         return new EverywhereScheduler(start);

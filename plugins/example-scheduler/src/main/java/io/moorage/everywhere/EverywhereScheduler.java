@@ -54,64 +54,65 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Runs each job once on every agent, and keeps it so. It holds no thread, clock or connection: an event comes in, calls go out, and
- * what it must not forget it puts. One thread at a time is in here.
+ * A scheduler that keeps one task of each job running on every agent. It owns no thread, clock or connection: it
+ * receives events, returns calls and stores durable state with {@code Put}. The host calls it from one thread at a
+ * time.
  */
 final class EverywhereScheduler implements Scheduler {
-    /** Whatever comes from outside has a bound. */
+    /** The maximum number of jobs. Anything that clients can create needs a limit. */
     static final int JOBS_MAX = 100;
 
-    /** An agent for which we have nothing now is offered again after that, or when we revive. */
+    /** The filter for unused resources. They are offered again when it expires or the scheduler revives. */
     private static final Filters LATER = new Filters(Duration.ofMinutes(1));
 
-    /** A task of ours, in the state that we heard of last. */
+    /** A launched task and its last reported state. */
     private record Task(String job, AgentId agentId, TaskState state, Instant since) {}
 
-    // By name; put as job:NAME.
+    // Jobs by name, stored as job:NAME.
     private final TreeMap<String, Job> jobs = new TreeMap<>();
-    // By id; put as task:ID. It stays until we hear that the task is over, whatever becomes of its job.
+    // Tasks by ID, stored as task:ID. An entry stays until the task terminates, even if its job is deleted.
     private final TreeMap<String, Task> tasks = new TreeMap<>();
-    // By job and agent; not put, for to try at once after a restart does no harm.
+    // Launch delays by job and agent. They are not stored, because an immediate retry after a restart is harmless.
     private final TreeMap<String, Wait> waits = new TreeMap<>();
 
-    /** From committed state alone: after a restart, a crash or an upgrade it is all that is left of us. */
+    /** Restores the scheduler from committed state, which is all that survives a restart, crash or upgrade. */
     EverywhereScheduler(Start start) {
         start.state().forEach((key, value) -> {
             var name = key.substring(key.indexOf(':') + 1);
             if (key.startsWith("job:")) {
                 jobs.put(name, Job.of(name, value));
             } else {
-                var job = name.substring(0, name.indexOf('.')); // as launch() made the id
+                var job = name.substring(0, name.indexOf('.')); // see the ID format in launch()
                 tasks.put(name, new Task(job, new AgentId(value.toUtf8()), TaskState.TASK_UNKNOWN, start.now()));
             }
         });
     }
 
-    /** The calls of one batch are committed together or not at all. That is what keeps the rest of this class simple. */
+    /** Handles one event. The returned calls are committed atomically, which keeps the rest of this class simple. */
     @Override
     public Batch on(Delivery delivery) {
         var calls = new ArrayList<SchedulerCall>();
         switch (delivery.event()) {
-            case Subscribed subscribed -> {} // offers follow by themselves
+            case Subscribed subscribed -> {} // offers arrive without a request
             case Offers made -> made.offers().forEach(offer -> use(offer, delivery, calls));
-            case Rescind rescind -> {} // takes an offer back; we hold none
-            case InverseOffers asked -> {} // an agent is to be maintained; what runs everywhere stays until it is down
+            case Rescind rescind -> {} // this scheduler never holds an offer
+            case InverseOffers asked -> {} // during maintenance, tasks stay until the agent goes down
             case RescindInverseOffer rescind -> {}
             case Update update -> heard(update.status(), delivery.now(), calls);
-            case UpdateOperationStatus update -> {} // we reserve nothing
-            case UpdateRefused refused -> {} // we never update
-            case Failure failure -> {} // an agent is away; what runs there belongs there, so we wait for it
+            case UpdateOperationStatus update -> {} // this scheduler reserves nothing
+            case UpdateRefused refused -> {} // this scheduler never sends UpdateFramework
+            case Failure failure -> {} // tasks are tied to their agent, so wait for it to return
             case AgentRecovered recovered -> reconcile(recovered.agentId(), calls);
             case Recovered recovered ->
-                calls.add(new Reconcile(List.of())); // what runs? heard() kills what we do not know
-            case TimerFired fired -> calls.add(new Revive(Set.of())); // a pause is over: forget LATER, offer all
+                calls.add(new Reconcile(List.of())); // heard() kills any unknown tasks
+            case TimerFired fired -> calls.add(new Revive(Set.of())); // a backoff expired: clear the filters
             case Requested asked -> calls.add(new Respond(asked.requestId(), answer(asked.request(), calls)));
-            case Error error -> {} // an operator ended this framework: the last event that comes
+            case Error error -> {} // an operator removed the framework; no more events follow
         }
         return new Batch(calls);
     }
 
-    /** Each offer is answered in the batch that brings it: what we hold, nobody else can use. */
+    /** Accepts or declines the offer immediately, because other frameworks cannot use resources that are on offer. */
     private void use(Offer offer, Delivery delivery, List<SchedulerCall> calls) {
         var left = offer.resources();
         var launches = new ArrayList<TaskInfo>();
@@ -126,7 +127,7 @@ final class EverywhereScheduler implements Scheduler {
             if (now && left.contains(needs)) {
                 left = left.minus(needs);
                 launches.add(launch(name, entry.getValue(), offer, delivery, calls));
-            } else if (now) { // for whoever asks why it does not run there
+            } else if (now) { // record the reason for the job's status response
                 var reason = "needs %s, but the offer has %s".formatted(needs, left);
                 waits.put(place, Wait.forRoom(reason, delivery.now()));
             }
@@ -136,21 +137,21 @@ final class EverywhereScheduler implements Scheduler {
     }
 
     private TaskInfo launch(String name, Job job, Offer offer, Delivery delivery, List<SchedulerCall> calls) {
-        // Unique: a delivery launches a job once on an agent, and no two deliveries have the same entropy.
+        // The ID is unique: a delivery launches a job once per agent, and each delivery has new entropy.
         var id = "%s.%s.%016x".formatted(name, offer.agentId().value(), delivery.entropy());
         tasks.put(id, new Task(name, offer.agentId(), TaskState.TASK_STAGING, delivery.now()));
-        // In the batch of the launch, so that no task ever runs that our next life does not know.
+        // Store the task in the batch that launches it, so that a restarted scheduler knows every running task.
         calls.add(new Put("task:" + id, Blob.utf8(offer.agentId().value())));
-        var command = CommandInfo.shell(job.command(), Map.of()); // with no environment but the agent's
+        var command = CommandInfo.shell(job.command(), Map.of()); // no variables beyond those that the agent adds
         return TaskInfo.process(new TaskId(id), name, offer.agentId(), job.resources(), command);
     }
 
     private void heard(TaskStatus status, Instant now, List<SchedulerCall> calls) {
         var id = status.taskId();
         var task = tasks.get(id.value());
-        // UNKNOWN: nobody knows its agent any more. UNREACHABLE is not over: it runs on and comes back with its agent.
+        // UNKNOWN means that the master no longer knows the agent. An UNREACHABLE task may return with its agent.
         boolean over = status.state().terminal() || status.state() == TaskState.TASK_UNKNOWN;
-        if (task == null && !over) { // we gave it up, and here it is
+        if (task == null && !over) { // a task that was already written off has reappeared
             calls.add(new Kill(id, status.agentId(), Optional.empty()));
         } else if (task != null && over) {
             tasks.remove(id.value());
@@ -159,18 +160,17 @@ final class EverywhereScheduler implements Scheduler {
             var before = Optional.ofNullable(waits.get(place));
             var wait = Wait.afterEnd(status, before, Duration.between(task.since(), now), now);
             waits.put(place, wait);
-            calls.add(new SetTimer(place, wait.until())); // one timer for each place: a new one replaces it
+            calls.add(new SetTimer(place, wait.until())); // replaces any timer for this job and agent
         } else if (task != null && task.state() != status.state()) {
             tasks.put(id.value(), new Task(task.job(), task.agentId(), status.state(), now));
         }
-        // The agent repeats an update until it is acknowledged: here, so that none is lost before we have dealt with
-        // it.
+        // The agent resends an update until it is acknowledged. Acknowledging in this batch means that none is lost.
         status.uuid().ifPresent(uuid -> {
             calls.add(new Acknowledge(id, status.agentId().orElseThrow(), uuid));
         });
     }
 
-    /** A master knows the agent again: does what we know of it still run? The answers come as updates. */
+    /** Reconciles the known tasks of a recovered agent. The results arrive as status updates. */
     private void reconcile(AgentId agentId, List<SchedulerCall> calls) {
         tasks.forEach((id, task) -> {
             if (task.agentId().equals(agentId)) {
@@ -179,7 +179,7 @@ final class EverywhereScheduler implements Scheduler {
         });
     }
 
-    // ---- HTTP: GET PATH lists the jobs; GET, PUT and DELETE PATH/NAME show, make and end one
+    // ---- HTTP: GET PATH lists the jobs; GET, PUT and DELETE PATH/NAME read, store and delete a job
 
     private Response answer(Request request, List<SchedulerCall> calls) {
         var name = request.path().substring(PATH.length()).replaceFirst("^/", "");
@@ -194,7 +194,7 @@ final class EverywhereScheduler implements Scheduler {
                 jobs.remove(name);
                 calls.add(new Delete("job:" + name));
                 end(name, calls);
-                yield answer(200, "Job '" + name + "' was deleted; its tasks are being killed."); // leaves after the commit, as every answer does
+                yield answer(200, "Job '" + name + "' was deleted."); // sent after the commit
             }
             default -> answer(405, "Method not allowed. Use GET to list jobs, or GET, PUT or DELETE with a job name.");
         };
@@ -208,8 +208,8 @@ final class EverywhereScheduler implements Scheduler {
             var job = Job.of(name, body);
             if (!job.equals(jobs.put(name, job))) {
                 calls.add(new Put("job:" + name, job.json()));
-                end(name, calls); // what runs by the older text; as each ends, its agent gets the new one
-                calls.add(new Revive(Set.of())); // forget LATER: offer us every agent
+                end(name, calls); // kill the old version; each task is replaced when it terminates
+                calls.add(new Revive(Set.of())); // clear the filters so that every agent is offered
             }
             return answer(200, show(name));
         } catch (IllegalArgumentException e) {
@@ -217,7 +217,7 @@ final class EverywhereScheduler implements Scheduler {
         }
     }
 
-    /** Once asked, the master remembers a kill until the task is over, whoever dies meanwhile. */
+    /** Kills the job's tasks. One call is enough: the master retries until the task is terminal, even after crashes. */
     private void end(String name, List<SchedulerCall> calls) {
         waits.keySet().removeIf(place -> place.startsWith(name + " "));
         tasks.forEach((id, task) -> {
@@ -227,7 +227,7 @@ final class EverywhereScheduler implements Scheduler {
         });
     }
 
-    /** A job, with the agents that run it or why they do not. */
+    /** Returns the job and, for each agent, the task's state or the reason it is waiting. */
     private Map<String, Object> show(String name) {
         var agents = new TreeMap<String, String>();
         waits.forEach((place, wait) -> {

@@ -6,36 +6,36 @@ import io.moorage.api.Blob;
 import io.moorage.api.Resources;
 
 /**
- * What shall run on every agent, as its owner wrote it.
+ * A user's definition of a command to run on every agent.
  *
- * @param command a line for the shell
- * @param cpus of each task, in cores
- * @param mem of each task, in MiB
+ * @param command the shell command
+ * @param cpus the CPUs per task, in cores
+ * @param mem the memory per task, in MiB
  */
 record Job(String command, double cpus, double mem) {
     static final JsonMapper JSON = new JsonMapper();
 
-    /** Checked here, so that a wrong job cannot exist. A field that was left out is null or 0. */
+    /** Validates the fields, so that an invalid job cannot exist. Omitted JSON fields arrive as null or 0. */
     Job {
         if (command == null || command.isBlank() || !(cpus > 0) || !(mem > 0)) {
             throw new IllegalArgumentException("A job needs a command and positive values for cpus and mem (MiB).");
         }
-        Resources.of(cpus, mem, 0); // refuses what no machine can have
+        Resources.of(cpus, mem, 0); // throws if an amount is out of range
     }
 
     /**
-     * Reads what a client sent, or what was put.
+     * Parses a job from a request body or from stored state.
      *
-     * @throws IllegalArgumentException with a sentence for the client
+     * @throws IllegalArgumentException with a message for the client, if the name or job is invalid
      */
     static Job of(String name, Blob json) {
-        if (!name.matches("[a-z0-9-]{1,63}")) { // a dot would end it within a task's id
+        if (!name.matches("[a-z0-9-]{1,63}")) { // no dots: they separate the parts of a task ID
             throw new IllegalArgumentException(
                     "A job name must have 1 to 63 characters from a-z, 0-9 and '-'; got '%s'.".formatted(name));
         }
         try {
             var job = JSON.readValue(json.toUtf8(), Job.class);
-            return job == null ? new Job("", 0, 0) : job; // the text 'null' is JSON too
+            return job == null ? new Job("", 0, 0) : job; // 'null' is valid JSON; the constructor rejects this job
         } catch (JsonProcessingException e) {
             var why =
                     e.getCause() instanceof IllegalArgumentException ours ? ours.getMessage() : e.getOriginalMessage();

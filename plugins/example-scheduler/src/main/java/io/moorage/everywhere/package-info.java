@@ -1,4 +1,4 @@
-/** A scheduler to learn from and to use: each job runs once on every agent. */
+/** An example scheduler that runs one task of each job on every agent. */
 @NullMarked
 package io.moorage.everywhere;
 

@@ -60,11 +60,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Hosts a scheduler plugin behind a boundary that serialises every message, and plays master, agents and time. Checks what any
- * scheduler owes: each offer is answered once and at once, launches fit what was offered, each launched task is put.
+ * A test host that simulates the master, agents and clock for a scheduler plugin and serializes every message. It
+ * verifies that each offer is accepted or declined once and immediately, that launches fit their offers, and that each
+ * launched task is stored.
  */
 public final class SchedulerHost {
-    /** What a client sees whose master dies first. */
+    /** The result of a request when the master fails before responding. */
     public static final Response NO_ANSWER = new Response(0, Map.of(), Blob.EMPTY);
 
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -126,7 +127,10 @@ public final class SchedulerHost {
         return addAgent(name, cpus, 10_000, Map.of());
     }
 
-    /** Offers all that is free, each agent in one of the roles that want offers; filters are not kept, so every call offers again. Inverse offers come first. */
+    /**
+     * Sends any due inverse offers, then offers each agent's free resources in one of the unsuppressed roles. Offer
+     * filters are ignored, so every call offers the resources again.
+     */
     public void offer() {
         askToLeave();
         if (roles.none()) {
@@ -205,7 +209,7 @@ public final class SchedulerHost {
         return free;
     }
 
-    /** Runs staging tasks and ends those that are to be killed, on agents that are up. */
+    /** Starts staging tasks and completes pending kills on agents that are up. */
     public void progress() {
         for (var task : List.copyOf(live.values())) {
             if (!reachable(task) || !task.live()) {
@@ -219,7 +223,9 @@ public final class SchedulerHost {
         }
     }
 
-    /** Offers, runs, and lets time pass, until nothing more is likely to happen. */
+    /**
+     * Runs the given number of rounds. Each calls {@link #offer} and {@link #progress} and advances time by one second.
+     */
     public void settle(int rounds) {
         for (int i = 0; i < rounds; i++) {
             offer();
@@ -273,7 +279,7 @@ public final class SchedulerHost {
         send(status);
     }
 
-    /** It is no more, and nobody tells the scheduler. */
+    /** Terminates a task without notifying the scheduler. */
     public void forget(TaskId taskId) {
         become(Objects.requireNonNull(tasks.get(taskId), () -> "no task " + taskId), TaskState.TASK_GONE);
     }
@@ -316,7 +322,7 @@ public final class SchedulerHost {
         drain();
     }
 
-    /** An operator drains it: its tasks are killed for that, and it is not offered until {@link #reactivateAgent}. */
+    /** Drains the agent: kills its tasks and stops offering it until {@link #reactivateAgent}. */
     public void drainAgent(AgentId id) {
         agent(id).drained = true;
         tasksOn(id)
@@ -328,7 +334,7 @@ public final class SchedulerHost {
                         Optional.of(new ExitStatus.Signalled(15))));
     }
 
-    /** An operator plans maintenance of its machine after that time. Nothing becomes of it by itself. */
+    /** Schedules maintenance of the agent after the given delay. The agent is not taken down automatically. */
     public void maintainAgent(AgentId id, Duration after) {
         plan(id, Optional.of(new Unavailability(now.plus(after), Optional.empty())));
     }
@@ -347,7 +353,7 @@ public final class SchedulerHost {
         agent(id).drained = false;
     }
 
-    /** As when its host is reset: the agent comes back without its tasks. */
+    /** Simulates a host reset, after which the agent returns without its tasks. */
     public void agentReset(AgentId id) {
         for (var task : tasksOn(id)) {
             become(task, TaskState.TASK_GONE);
@@ -358,12 +364,12 @@ public final class SchedulerHost {
         drain();
     }
 
-    /** Without a word to the scheduler: the next reconciliation finds out. */
+    /** Terminates the agent's tasks without notifying the scheduler. The next reconciliation reveals the loss. */
     public void forgetTasks(AgentId id) {
         tasksOn(id).forEach(task -> become(task, TaskState.TASK_GONE));
     }
 
-    /** Long walks would otherwise go through every task that ever was, at every step. */
+    /** Discards terminated tasks, so that long simulations do not scan them at every step. */
     public void forgetEnded() {
         tasks.values().removeIf(task -> !task.live());
     }
@@ -386,7 +392,7 @@ public final class SchedulerHost {
         now = end;
     }
 
-    /** Everything that was never acknowledged comes again. */
+    /** Resends unacknowledged status updates. */
     public void resend() {
         for (var status : List.copyOf(unacknowledged.values())) {
             if (status.agentId().map(id -> agent(id).up).orElse(true)) {
@@ -397,21 +403,21 @@ public final class SchedulerHost {
 
     // ---- the plugin ------------------------------------------------------------------------------------------------
 
-    /** A new incarnation from what is committed; agents report one by one. */
+    /** Restarts the scheduler from committed state and reports each agent's recovery outcome. */
     public void restart() {
         restartQuietly();
         agents.values().forEach(agent -> recovered(agent.id));
         recoveredAll();
     }
 
-    /** Nobody leads for that long; what runs goes on. */
+    /** Simulates a period without a leader, then restarts the scheduler. Tasks keep running. */
     public void outage(Duration duration) {
         timers.clear();
         now = now.plus(duration);
         restart();
     }
 
-    /** A new incarnation; no agent has reported yet. */
+    /** Restarts the scheduler without reporting any agent's recovery outcome. */
     public void restartQuietly() {
         mailbox.clear();
         timers.clear();
@@ -439,12 +445,12 @@ public final class SchedulerHost {
         resend();
     }
 
-    /** The batch of the next event is lost before its commit, with the leader: nothing of it ever happened. */
+    /** Makes the leader fail before it commits the next event's batch, so that the batch has no effect. */
     public void loseNextBatch() {
         loseNextBatch = true;
     }
 
-    /** The next offers are rescinded while the scheduler decides. */
+    /** Rescinds the next offers while the scheduler is handling them. */
     public void voidNextOffers() {
         voidOffers = true;
     }
@@ -455,7 +461,7 @@ public final class SchedulerHost {
         return json(response);
     }
 
-    /** With single quotes for double ones in the body, which tests are easier to read with. */
+    /** Sends a request, replacing single quotes in the body with double quotes so that JSON in tests is readable. */
     public Response request(String method, String pathAndQuery, String body) {
         return requestExactly(method, pathAndQuery, body.replace('\'', '"'));
     }
@@ -464,7 +470,11 @@ public final class SchedulerHost {
         return requestExactly(method, pathAndQuery, Map.of(), body);
     }
 
-    /** @param headers with names in lower case */
+    /**
+     * Sends a request with an unmodified body.
+     *
+     * @param headers the request headers, with lower-case names
+     */
     public Response requestExactly(String method, String pathAndQuery, Map<String, String> headers, String body) {
         var parts = pathAndQuery.split("\\?", 2);
         var query = new LinkedHashMap<String, List<String>>();
@@ -627,12 +637,12 @@ public final class SchedulerHost {
 
     // ---- what is there ---------------------------------------------------------------------------------------------
 
-    /** In the order of launch. */
+    /** Returns the live tasks in launch order. */
     public List<SimTask> live() {
         return List.copyOf(live.values());
     }
 
-    /** The live tasks of that name. */
+    /** Returns the live tasks with the given name, sorted by ID. */
     public List<SimTask> live(String name) {
         return live.values().stream()
                 .filter(task -> task.info.name().equals(name))
@@ -640,7 +650,7 @@ public final class SchedulerHost {
                 .toList();
     }
 
-    /** Those that run where they can be reached and are not about to be killed. */
+    /** Returns the live tasks with the given name that are reachable and have no pending kill. */
     public List<SimTask> serving(String name) {
         return live(name).stream().filter(t -> reachable(t) && !t.killWanted).toList();
     }
@@ -649,12 +659,12 @@ public final class SchedulerHost {
         return live.values().stream().filter(t -> t.info.agentId().equals(id)).toList();
     }
 
-    /** All that were launched, ended ones too unless they were forgotten. */
+    /** Returns all launched tasks, including terminated ones that {@link #forgetEnded} has not discarded. */
     public Collection<SimTask> tasks() {
         return tasks.values();
     }
 
-    /** All calls since the last time this was asked. */
+    /** Returns and clears the calls recorded since this method was last called. */
     public List<SchedulerCall> takeCalls() {
         var taken = List.copyOf(calls);
         calls.clear();
@@ -665,7 +675,7 @@ public final class SchedulerHost {
         return committed;
     }
 
-    /** What all batches so far have put, deleted and killed. */
+    /** Returns the total bytes charged for puts, deletes and kills in all batches so far. */
     public long putBytes() {
         return putBytes;
     }

@@ -5,7 +5,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import java.util.Optional;
 
-/** A task as the simulated cluster has it. */
+/** A task simulated by {@link SchedulerHost}. */
 public final class SimTask {
     final TaskInfo info;
     TaskState state = TaskState.TASK_STAGING;
@@ -24,7 +24,7 @@ public final class SimTask {
         return state;
     }
 
-    /** How it truly ended, if its agent knows. */
+    /** Returns the actual exit status, if the agent knows it. */
     public Optional<ExitStatus> exit() {
         return exit;
     }

@@ -1,4 +1,4 @@
-/** What tests of scheduler plugins use. */
+/** Test support for scheduler plugins. */
 @NullMarked
 package io.moorage.testkit;
 

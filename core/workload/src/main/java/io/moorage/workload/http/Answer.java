@@ -8,7 +8,7 @@ import io.moorage.workload.json.JsonText;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Makes responses. */
+/** Factory methods for HTTP responses. */
 @Experimental(since = "0.1")
 public final class Answer {
     private static final String CONTENT_TYPE = "Content-Type";
@@ -19,14 +19,18 @@ public final class Answer {
         return json(status, body, Map.of());
     }
 
-    /** @param headers besides the content type */
+    /**
+     * Returns a JSON response.
+     *
+     * @param headers the headers to send in addition to the content type
+     */
     public static Response json(int status, JsonNode body, Map<String, String> headers) {
         var all = new HashMap<>(headers);
         all.put(CONTENT_TYPE, "application/json");
         return new Response(status, all, Blob.utf8(JsonText.print(body)));
     }
 
-    /** A JSON object with nothing but the message. */
+    /** Returns a JSON response whose only field is {@code message}. */
     public static Response message(int status, String message) {
         return json(status, JsonText.object().put("message", message));
     }

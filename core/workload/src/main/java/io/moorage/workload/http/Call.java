@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A request as routes see it: its path in segments, its query with defaults, its body as JSON.
+ * A view of an HTTP request for routing, with access to path segments, query parameters and the JSON body.
  *
- * @param segments of the path, none of them empty
+ * @param segments the non-empty path segments
  */
 @Experimental(since = "0.1")
 public record Call(Request request, List<String> segments) {
@@ -29,17 +29,17 @@ public record Call(Request request, List<String> segments) {
                         .toList());
     }
 
-    /** The same request, its path from the given segment on. */
+    /** Returns a view of the same request whose segments start at the given index. */
     public Call from(int segment) {
         return new Call(request, segments.subList(Math.min(segment, segments.size()), segments.size()));
     }
 
-    /** The first segment; empty if there is none. */
+    /** Returns the first segment, or an empty string if there is none. */
     public String resource() {
         return segments.isEmpty() ? "" : segments.get(0);
     }
 
-    /** The segments behind the first. */
+    /** Returns the segments after the first. */
     public List<String> rest() {
         return segments.isEmpty() ? List.of() : segments.subList(1, segments.size());
     }
@@ -52,7 +52,7 @@ public record Call(Request request, List<String> segments) {
         return request.path();
     }
 
-    /** Where it is given more than once, the last counts. */
+    /** Returns the last value of the query parameter, if present. */
     public Optional<String> parameter(String name) {
         var values = parameters(name);
         return values.isEmpty() ? Optional.empty() : Optional.of(values.get(values.size() - 1));
@@ -62,7 +62,7 @@ public record Call(Request request, List<String> segments) {
         return request.query().getOrDefault(name, List.of());
     }
 
-    /** True unless it says {@code false}. */
+    /** Returns {@code absent} if the parameter is missing; otherwise true unless its value is {@code false}. */
     public boolean flag(String name, boolean absent) {
         return parameter(name).map(value -> !value.equalsIgnoreCase("false")).orElse(absent);
     }
@@ -71,7 +71,7 @@ public record Call(Request request, List<String> segments) {
         return JsonText.parse(request.body().toUtf8());
     }
 
-    /** The media type of a body that says that it is something else than JSON; what does not say what it is may be JSON. */
+    /** Returns the declared media type if it is not JSON. A body without a content type is assumed to be JSON. */
     public Optional<String> foreignMediaType() {
         var type = request.headers().getOrDefault("content-type", "");
         var media = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);

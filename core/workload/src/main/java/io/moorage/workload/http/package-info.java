@@ -1,4 +1,4 @@
-/** Requests as routes see them, and their answers. */
+/** HTTP request routing and response construction for schedulers. */
 @NullMarked
 package io.moorage.workload.http;
 

@@ -11,7 +11,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 
-/** JSON in and out, bounded: depth, length of numbers and of strings, nothing after the end, no name twice. For any thread. */
+/**
+ * Thread-safe JSON parsing and printing. The parser limits nesting depth and the length of numbers and strings, and
+ * rejects trailing content and duplicate keys.
+ */
 @Experimental(since = "0.1")
 public final class JsonText {
     public static final int DEPTH_MAX = 64;

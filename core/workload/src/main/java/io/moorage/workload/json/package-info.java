@@ -1,4 +1,4 @@
-/** JSON in and out, bounded. */
+/** JSON parsing and printing with size limits. */
 @NullMarked
 package io.moorage.workload.json;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** At most one time for each key, and which of them come first. As large as the number of keys that its user gives a time. */
+/** A time-ordered set of deadlines, at most one per key. The caller is responsible for limiting the number of keys. */
 @Experimental(since = "0.1")
 public final class Alarms<K> {
     private final Map<K, Moment<K>> moments = new HashMap<>();
@@ -18,7 +18,7 @@ public final class Alarms<K> {
     /** One object for all keys of a time, for there may be a million. */
     private record Moment<K>(Instant at, Set<K> keys) {}
 
-    /** Replaces the key's time; absent takes it away. */
+    /** Replaces the key's deadline, or removes it if {@code at} is empty. */
     public void set(K key, Optional<Instant> at) {
         var before = moments.remove(key);
         if (before != null) {
@@ -34,7 +34,7 @@ public final class Alarms<K> {
                 });
     }
 
-    /** A key whose time has come, the earliest first; it stays until its time is replaced. */
+    /** Returns the key with the earliest expired deadline, if any. The key stays due until its deadline is replaced. */
     public Optional<K> due(Instant now) {
         return first().filter(time -> !time.isAfter(now))
                 .map(time -> inOrder.firstEntry().getValue().keys.iterator().next());

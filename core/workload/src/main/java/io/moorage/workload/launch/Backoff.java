@@ -7,21 +7,28 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How long something that fails waits before its next launch.
+ * The launch delay of a failing workload.
  *
- * @param delay between launches at present
- * @param notBefore when the next launch may be
- * @param failures since the delay began, at least 1
+ * @param delay the current delay between launches
+ * @param notBefore the earliest time of the next launch
+ * @param failures the number of failures since the backoff began, at least 1
  */
 @Experimental(since = "0.1")
 public record Backoff(Duration delay, Instant notBefore, int failures) {
-    /** @param before absent at the first failure, or where the ones before are forgotten */
+    /**
+     * Returns the backoff that applies after a failure.
+     *
+     * @param before the previous backoff, or empty if there is none or it has expired
+     */
     public static Backoff afterFailure(Optional<Backoff> before, BackoffPolicy policy, Instant now) {
         var delay = before.map(backoff -> policy.next(backoff.delay)).orElseGet(policy::begin);
         return new Backoff(delay, now.plus(delay), before.map(Backoff::failures).orElse(0) + 1);
     }
 
-    /** One launch a time: each begins the delay anew, so a crash loop of many instances is as slow as one of one. */
+    /**
+     * Returns a copy whose delay restarts now. This allows one launch per delay, so a crash loop runs at the same rate
+     * regardless of the number of instances.
+     */
     public Backoff afterLaunch(Instant now) {
         return new Backoff(delay, now.plus(delay), failures);
     }
@@ -30,7 +37,7 @@ public record Backoff(Duration delay, Instant notBefore, int failures) {
         return !now.isBefore(notBefore);
     }
 
-    /** Whether nothing has failed for so long that the next failure is the first again. */
+    /** Returns whether the backoff has expired, so that the next failure counts as the first. */
     public boolean forgotten(BackoffPolicy policy, Instant now) {
         return now.isAfter(notBefore.plus(policy.max()));
     }

@@ -4,11 +4,11 @@ import io.moorage.api.Experimental;
 import java.time.Duration;
 
 /**
- * How long what fails waits between tries.
+ * The parameters of an exponential backoff.
  *
- * @param first after the first failure
- * @param factor by which each wait is longer than the one before, at least 1
- * @param max no wait is longer
+ * @param first the delay after the first failure
+ * @param factor the multiplier applied after each further failure, at least 1
+ * @param max the maximum delay
  */
 @Experimental(since = "0.1")
 public record BackoffPolicy(Duration first, double factor, Duration max) {

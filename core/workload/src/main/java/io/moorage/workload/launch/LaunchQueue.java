@@ -17,10 +17,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * What waits for its launch, how many of each, and from when on. As large as the number of keys that its user lets wait, which is the
- * user's to bound.
+ * A queue of pending launches, with a count and an earliest launch time per key. The caller is responsible for limiting
+ * the number of keys.
  *
- * @param <K> what is launched; the order must agree with equals
+ * @param <K> the key of a workload; its ordering must be consistent with {@code equals}
  */
 @Experimental(since = "0.1")
 public final class LaunchQueue<K> {
@@ -34,8 +34,10 @@ public final class LaunchQueue<K> {
     private record Entry<K>(K key, Role role, int count, boolean highPriority) {}
 
     /**
-     * @param order in which those of one priority have their turn whose time has come
-     * @param roleOf in which role a key is launched; asked whenever it is set
+     * Creates an empty queue.
+     *
+     * @param order the order of ready keys with the same priority
+     * @param roleOf returns the role in which a key is launched; called whenever the key is set
      */
     public LaunchQueue(Comparator<? super K> order, Function<? super K, Role> roleOf) {
         this.roleOf = roleOf;
@@ -44,11 +46,11 @@ public final class LaunchQueue<K> {
     }
 
     /**
-     * Replaces what waits of a key.
+     * Replaces the pending launches of a key.
      *
-     * @param count 0 takes it out
-     * @param notBefore when the first of them may be launched
-     * @param highPriority whether it comes before those that have none
+     * @param count the number of launches; 0 removes the key
+     * @param notBefore the earliest time of the first launch
+     * @param highPriority whether the key precedes keys of normal priority
      */
     public void set(K key, int count, Instant notBefore, boolean highPriority, Instant now) {
         if (count <= 0) {
@@ -93,7 +95,7 @@ public final class LaunchQueue<K> {
         return removed;
     }
 
-    /** Lets in those whose time has come; to be called before it is asked who is ready. */
+    /** Marks keys whose launch time has arrived as ready. Call this before querying ready keys. */
     public void ripen(Instant now) {
         for (var key = later.due(now); key.isPresent(); key = later.due(now)) {
             later.set(key.get(), Optional.empty());
@@ -104,7 +106,7 @@ public final class LaunchQueue<K> {
         }
     }
 
-    /** What may be launched now, in its order; a copy. */
+    /** Returns a copy of the ready entries, in launch order. */
     public List<Launchable<K>> ready() {
         var launchable = new ArrayList<Launchable<K>>(ready.size());
         ready.forEach(entry -> launchable.add(new Launchable<>(entry.key, entry.count)));
@@ -115,7 +117,7 @@ public final class LaunchQueue<K> {
         return ready.isEmpty();
     }
 
-    /** How many of each wait, those whose time has not come too; a copy, in no order. */
+    /** Returns an unordered copy of the pending count per key, including keys that are not ready. */
     public Map<K, Integer> counts() {
         var counts = new HashMap<K, Integer>();
         entries.forEach((key, entry) -> counts.put(key, entry.count));
@@ -127,12 +129,12 @@ public final class LaunchQueue<K> {
         return entry == null ? 0 : entry.count;
     }
 
-    /** The roles in which anything may be launched now. */
+    /** Returns the roles that have ready entries. */
     public Set<Role> readyRoles() {
         return Collections.unmodifiableSet(readyInRole.keySet());
     }
 
-    /** The roles in which more are ready than when this was last asked. */
+    /** Returns the roles that have gained ready launches since the previous call. */
     public Set<Role> takeGrown() {
         if (grown.isEmpty()) {
             return Set.of();
@@ -142,7 +144,7 @@ public final class LaunchQueue<K> {
         return taken;
     }
 
-    /** When the next one will be ready that is not yet. */
+    /** Returns the time at which the next delayed entry becomes ready. */
     public Optional<Instant> nextReady() {
         return later.first();
     }

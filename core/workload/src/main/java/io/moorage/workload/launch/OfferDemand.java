@@ -15,12 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * In which roles offers are wanted: puts the framework in the roles of its work, suppresses offers to those in which nothing can be
- * launched, and revives them, filters and all, when more can.
+ * A controller of a framework's demand for offers. It subscribes to the roles of the framework's workloads, suppresses
+ * roles with nothing to launch, and revives roles, clearing their filters, when demand grows.
  */
 @Experimental(since = "0.1")
 public final class OfferDemand {
-    /** A revival costs the master an offer cycle; so many a second are bearable, and nobody waits noticeably for one. */
+    /**
+     * The minimum interval between revive calls. Each costs the master an allocation cycle; this interval limits the
+     * load without a noticeable delay.
+     */
     public static final Duration REVIVE_EVERY_MIN = Duration.ofMillis(10);
 
     private final FrameworkInfo framework;
@@ -31,8 +34,10 @@ public final class OfferDemand {
     private Instant reviveNotBefore = Instant.MIN;
 
     /**
-     * @param framework as it subscribes
-     * @param use in which roles it must be
+     * Creates a controller with no suppressed roles.
+     *
+     * @param framework the description with which the framework subscribes
+     * @param use the roles that the framework needs
      */
     public OfferDemand(FrameworkInfo framework, RoleUse use) {
         this.framework = framework;
@@ -40,7 +45,7 @@ public final class OfferDemand {
         member = Set.copyOf(framework.roles());
     }
 
-    /** The master knows nothing of earlier wishes. */
+    /** Resets the state after a subscription, because the master does not retain earlier demand. */
     public void subscribed() {
         member = Set.copyOf(framework.roles());
         suppressed.clear();
@@ -48,16 +53,16 @@ public final class OfferDemand {
         wanted.addAll(use.roles());
     }
 
-    /** The end of a turn, as long as it is subscribed. */
+    /** Updates demand from the launch queue. Call this at the end of every turn while subscribed. */
     public void settle(Turn turn, LaunchQueue<?> queue) {
         settle(turn, queue.readyRoles(), queue.takeGrown());
     }
 
     /**
-     * The end of a turn, as long as it is subscribed.
+     * Sends any needed update, suppress and revive calls. Call this at the end of every turn while subscribed.
      *
-     * @param ready the roles in which anything could be launched now, offers allowing
-     * @param grown those in which that is more than at the end of the turn before
+     * @param ready the roles with launches that wait only for an offer
+     * @param grown the roles whose demand has grown since the previous turn
      */
     public void settle(Turn turn, Set<Role> ready, Set<Role> grown) {
         join(turn);
@@ -94,7 +99,7 @@ public final class OfferDemand {
         member = roles;
     }
 
-    /** When a revival is due that came too soon after the one before. */
+    /** Returns the time at which a revive call delayed by the rate limit is due. */
     public Optional<Instant> nextRevival() {
         return wanted.isEmpty() ? Optional.empty() : Optional.of(reviveNotBefore);
     }

@@ -8,41 +8,41 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The roles in which a framework must be for the work that it knows. It is always in '*'. */
+/** The set of roles that a framework needs for its workloads. It always includes {@code *}. */
 @Experimental(since = "0.1")
 public final class RoleUse {
-    /** The master keeps all of a framework's roles anew with each change. */
+    /** The maximum number of roles. The master stores all of a framework's roles again on every change. */
     public static final int ROLES_MAX = 100;
 
     private final SortedMap<Role, Integer> works = new TreeMap<>(Role.BY_TREE);
     private SortedSet<Role> roles = allOf(works);
 
-    /** Whether work of that role can be taken. */
+    /** Returns whether a workload in the given role can be added without exceeding {@link #ROLES_MAX}. */
     public boolean hasRoom(Role role) {
         return roles.size() < ROLES_MAX || roles.contains(role);
     }
 
-    /** What to say where there is none. */
+    /** Returns the error message to use when {@link #hasRoom} is false. */
     public static String noRoom(Role role) {
         return "The framework has reached its limit of %d roles. Use an existing role, or remove all workloads from one before using '%s'."
                 .formatted(ROLES_MAX, role.value());
     }
 
-    /** One piece of work more. */
+    /** Registers one workload in the role. */
     public void add(Role role) {
         if (works.merge(role, 1, Integer::sum) == 1) {
             roles = allOf(works);
         }
     }
 
-    /** One piece of work less. */
+    /** Unregisters one workload in the role. */
     public void remove(Role role) {
         if (works.merge(role, -1, (known, less) -> known == 1 ? null : known + less) == null) {
             roles = allOf(works);
         }
     }
 
-    /** Sorted, not to be changed; the same object until they change. */
+    /** Returns the roles as an unmodifiable sorted set. The same instance is returned until the roles change. */
     public SortedSet<Role> roles() {
         return roles;
     }

@@ -1,4 +1,4 @@
-/** What waits for its launch, how long it waits, and whether offers are wanted for it. */
+/** Launch queues, backoff and the demand for offers. */
 @NullMarked
 package io.moorage.workload.launch;
 

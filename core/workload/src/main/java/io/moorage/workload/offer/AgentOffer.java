@@ -21,18 +21,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All that one agent offers in one role, and what is left of it while a round places tasks there. */
+/** The combined offers of one agent in one role. It tracks the remaining resources as a round places tasks. */
 @Experimental(since = "0.1")
 public final class AgentOffer {
-    /** The name under which {@link #attribute} knows the agent's host. */
+    /** The pseudo-attribute for which {@link #attribute} returns the agent's hostname. */
     public static final String HOSTNAME = "hostname";
 
-    /** Attributes beyond it, in the order of their names, are left out of {@link #attributes}. */
+    /** The maximum number of attributes that {@link #attributes} returns, taken in name order. */
     public static final int ATTRIBUTES_MAX = 64;
-    /** Longer texts of attributes are cut. */
+    /** The length to which attribute values are truncated. */
     public static final int ATTRIBUTE_LENGTH_MAX = 256;
 
-    /** An agent whose machine is maintained this soon is leaving. */
+    /** How long before its maintenance window an agent is considered to be leaving. */
     public static final Duration SOON = Duration.ofMinutes(15);
 
     private final List<OfferId> ids = new ArrayList<>();
@@ -43,7 +43,11 @@ public final class AgentOffer {
     private final Map<Reserved, Resources> free = new EnumMap<>(Reserved.class);
     private Resources left = Resources.NONE;
 
-    /** @param first names agent and role; its resources count once it is added */
+    /**
+     * Creates a combined offer with no resources.
+     *
+     * @param first the offer that identifies the agent and role; pass it to {@link #add} to include its resources
+     */
     public AgentOffer(Offer first, Instant now) {
         this.first = first;
         leaving = first.unavailability()
@@ -55,7 +59,11 @@ public final class AgentOffer {
                 .sum();
     }
 
-    /** @param offer another of the same agent and role */
+    /**
+     * Adds the resources of an offer.
+     *
+     * @param offer an offer for the same agent and role
+     */
     public void add(Offer offer) {
         ids.add(offer.id());
         left = left.plus(offer.resources());
@@ -63,9 +71,9 @@ public final class AgentOffer {
     }
 
     /**
-     * Takes the task's resources from what is left, reserved ones first; the task is launched with those.
+     * Allocates the task's resources from those remaining, reserved ones first, and records the launch with them.
      *
-     * @param task asks for amounts by name alone, which must be {@link #free}
+     * @param task a task that requests amounts by name only; they must be {@link #free}
      */
     public void launch(TaskInfo task, RoleClaim claim) {
         var found = left.special().isEmpty()
@@ -107,25 +115,25 @@ public final class AgentOffer {
         return first.role();
     }
 
-    /** What is left for such work, by name alone. */
+    /** Returns the remaining resources that the claim can use, summed by name. */
     public Resources free(RoleClaim claim) {
         return free.computeIfAbsent(
                 claim.reserved(), reserved -> claim.usable(left).flattened());
     }
 
-    /** When the agent's machine is maintained, if that is {@link #SOON} or now. */
+    /** Returns the agent's maintenance window if it is in progress or starts within {@link #SOON}. */
     public Optional<Unavailability> leaving() {
         return leaving;
     }
 
-    /** The text of one attribute, or the agent's host as {@link #HOSTNAME}. */
+    /** Returns an attribute as text, or the agent's hostname for {@link #HOSTNAME}. */
     public Optional<String> attribute(String name) {
         return name.equals(HOSTNAME)
                 ? Optional.of(host())
                 : Optional.ofNullable(first.attributes().get(name)).map(AgentOffer::text);
     }
 
-    /** All attributes as texts, as many as are kept; without the host. */
+    /** Returns up to {@link #ATTRIBUTES_MAX} attributes as text, excluding the hostname. */
     public SortedMap<String, String> attributes() {
         var texts = new TreeMap<String, String>();
         for (var entry : first.attributes().entrySet()) {

@@ -4,17 +4,18 @@ import io.moorage.api.Experimental;
 import java.util.Optional;
 
 /**
- * What an agent must have.
+ * A placement constraint on an agent attribute.
  *
- * @param attribute of the agent, or {@link AgentOffer#HOSTNAME}
- * @param value a text for {@link Operator#IS} and {@link Operator#EQUALS}, else a regular expression of the whole value
+ * @param attribute the attribute name, or {@link AgentOffer#HOSTNAME}
+ * @param value a literal for {@link Operator#IS} and {@link Operator#EQUALS}; otherwise a regular expression matched
+ *     against the whole attribute
  */
 @Experimental(since = "0.1")
 public record AttributeConstraint(String attribute, Operator operator, String value) {
-    /** How attribute and value are compared. An agent without the attribute meets none of them. */
+    /** The comparison to apply. An agent without the attribute fails every comparison. */
     public enum Operator {
         IS,
-        /** The same, as Chronos called it. */
+        /** The Chronos name for {@link #IS}. */
         EQUALS,
         LIKE,
         UNLIKE

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Compares the agent's host and attributes with constraints that look at one agent alone. */
+/** A decider that checks an agent's hostname and attributes against constraints that involve no other agent. */
 @Experimental(since = "0.1")
 public final class AttributeDecider<W> implements Decider<W> {
     private final Function<W, List<AttributeConstraint>> constraints;

@@ -4,18 +4,18 @@ import io.moorage.api.Experimental;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A regular expression that may look at a text only so often: one that backtracks without end is stopped, not waited for. */
+/** Regular expression matching with a limit on character reads, which stops runaway backtracking. */
 @Experimental(since = "0.1")
 public final class BoundedPattern {
-    /** At the characters of the text, all together. */
+    /** The maximum number of character reads per match. */
     public static final int LOOKS_MAX = 200_000;
 
     private BoundedPattern() {}
 
     /**
-     * Whether the expression matches the whole text; absent if it looked too often.
+     * Returns whether the expression matches the whole text, or empty if it exceeds {@link #LOOKS_MAX}.
      *
-     * @throws java.util.regex.PatternSyntaxException if it is none
+     * @throws java.util.regex.PatternSyntaxException if the expression is invalid
      */
     public static Optional<Boolean> matches(String regex, String text) {
         try {

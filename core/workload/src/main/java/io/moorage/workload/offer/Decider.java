@@ -3,17 +3,18 @@ package io.moorage.workload.offer;
 import io.moorage.api.Experimental;
 
 /**
- * Answers one question about one piece of work and one agent's offer. Has no state: the same question gets the same answer, and an
- * agent of which less is left never gets a better one within a round. Called for each pair of a round, so it must be quick.
+ * A single placement check of a workload against an agent's offer. Implementations must be stateless and deterministic,
+ * and a verdict must never improve as an agent's resources shrink during a round. The check runs for every pair of
+ * workload and offer, so it must be fast.
  *
- * @param <W> the work, as its framework describes it
+ * @param <W> the framework's description of a workload
  */
 @Experimental(since = "0.1")
 @FunctionalInterface
 public interface Decider<W> {
     Verdict decide(W work, AgentOffer offer);
 
-    /** What explanations call it; a word or two. */
+    /** Returns the name shown in explanations, in one or two words. */
     default String name() {
         return "scheduler";
     }

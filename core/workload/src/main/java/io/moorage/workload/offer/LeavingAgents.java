@@ -16,9 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Agents that a framework has said it will leave. It leaves from {@link AgentOffer#SOON} before their window opens, when nothing is
- * placed there any more either. Nobody tells who has answered that a window is not planned any more; so an answer is for a minute, and
- * what is not asked again, or is offered without a window, is forgotten. As many are kept as there are agents with tasks of the framework.
+ * The agents that a framework has agreed to vacate. Vacating starts {@link AgentOffer#SOON} before the maintenance
+ * window, when placement on the agent also stops.
+ *
+ * <p>The master does not report a cancelled window to a framework that has already responded. Responses therefore use a
+ * one-minute filter, and an agent is dropped if the inverse offer is not repeated or the agent is offered without a
+ * window. There is at most one entry per agent that runs the framework's tasks.
  */
 @Experimental(since = "0.1")
 public final class LeavingAgents {
@@ -34,7 +37,7 @@ public final class LeavingAgents {
         }
     }
 
-    /** Accepts them all. */
+    /** Records and accepts all of the given inverse offers. */
     public void asked(Turn turn, List<InverseOffer> offers) {
         for (var offer : offers) {
             agents.put(
@@ -44,7 +47,7 @@ public final class LeavingAgents {
         turn.call(new AcceptInverseOffers(offers.stream().map(InverseOffer::id).toList(), ANSWER));
     }
 
-    /** What is planned now is in each offer. */
+    /** Updates the recorded windows from the current maintenance information in the offers. */
     public void offered(List<Offer> offers) {
         for (var offer : offers) {
             agents.computeIfPresent(
@@ -55,14 +58,14 @@ public final class LeavingAgents {
         }
     }
 
-    /** Whether it is time to leave. */
+    /** Returns whether the framework should be vacating the agent now. */
     public boolean leaving(AgentId id, Instant now) {
         return Optional.ofNullable(agents.get(id))
                 .filter(window -> now.isBefore(window.until()) && !now.isBefore(window.leavingFrom()))
                 .isPresent();
     }
 
-    /** When it is next time to leave one, or to forget one; forgets those of which it is. */
+    /** Removes expired entries and returns the next time at which an agent must be vacated or an entry expires. */
     public Optional<Instant> nextChange(Instant now) {
         agents.values().removeIf(window -> !now.isBefore(window.until()));
         return agents.values().stream()

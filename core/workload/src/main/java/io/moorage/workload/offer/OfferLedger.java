@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What came of the offers that one waiting piece of work was held against: counts, and the last answer of each agent. In memory only. */
+/** The in-memory offer statistics of one waiting workload: counts and the latest verdict per agent. */
 @Experimental(since = "0.1")
 public final class OfferLedger {
-    /** The agents whose last answers are kept; the oldest answer goes first. */
+    /** The maximum number of agents whose latest verdict is kept. The oldest verdict is evicted first. */
     public static final int AGENTS_MAX = 50;
 
     private final Instant since;
@@ -33,7 +33,11 @@ public final class OfferLedger {
         this.since = since;
     }
 
-    /** The last answer about one agent; yes means that it was used. @param decider who gave it; empty for yes */
+    /**
+     * The latest verdict for an agent. {@link Verdict.Yes} means that the offer was used.
+     *
+     * @param decider the name of the decider that rejected the offer, or empty if the offer was used
+     */
     public record Entry(AgentId agentId, String host, String decider, Verdict verdict, Instant at) {
         private Optional<Refusal> refusal() {
             return verdict instanceof Verdict.No no ? Optional.of(new Refusal(decider, no.reason())) : Optional.empty();
@@ -47,10 +51,10 @@ public final class OfferLedger {
     }
 
     /**
-     * How often one decider said no for lack of one thing.
+     * The rejection counts for one decider and reason.
      *
-     * @param offers since the last launch
-     * @param agents of which that is the last answer
+     * @param offers the number of offers rejected since the last launch
+     * @param agents the number of agents for which this is the latest verdict
      */
     public record Refusals(String decider, Reason reason, int offers, int agents) {}
 
@@ -73,12 +77,12 @@ public final class OfferLedger {
         }
     }
 
-    /** When the work began to wait. */
+    /** Returns the time at which the workload started waiting. */
     public Instant since() {
         return since;
     }
 
-    /** How many offers it was held against. */
+    /** Returns the number of offers evaluated. */
     public int processed() {
         return processed;
     }
@@ -95,12 +99,12 @@ public final class OfferLedger {
         return lastUsedAt;
     }
 
-    /** Since the last launch. */
+    /** Returns the number of offers rejected since the last launch, by reason. */
     public Map<Reason, Integer> rejectedSinceLaunch() {
         return byReason(rejected);
     }
 
-    /** By the last answer of each agent. */
+    /** Returns the number of agents whose latest verdict is a rejection, by reason. */
     public Map<Reason, Integer> rejectedLast() {
         return byReason(last());
     }
@@ -119,7 +123,7 @@ public final class OfferLedger {
         return counts;
     }
 
-    /** Decider by decider, in the order in which most schedulers ask. */
+    /** Returns the rejection counts per decider, in the order of {@link Reason}. */
     public List<Refusals> refusals() {
         var last = last();
         return rejected.entrySet().stream()
@@ -131,12 +135,12 @@ public final class OfferLedger {
                 .toList();
     }
 
-    /** Oldest answer first, at most {@link #AGENTS_MAX}. */
+    /** Returns the latest verdicts for up to {@link #AGENTS_MAX} agents, oldest first. */
     public Collection<Entry> lastAnswers() {
         return Collections.unmodifiableCollection(lastByAgent.values());
     }
 
-    /** Why the agents whose last answer was not yes did not do, oldest answer first. */
+    /** Returns the explanation for each agent whose latest offer was not used, oldest first. */
     public List<String> sentences() {
         return lastByAgent.values().stream()
                 .map(entry -> entry.verdict().sentence())

@@ -7,26 +7,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The ledgers of all kinds of work that wait. A kind beyond the bound is answered all the same, and has no ledger. */
+/**
+ * The offer ledgers of all waiting workload kinds. Kinds beyond {@link #KINDS_MAX} are still matched against offers but
+ * have no ledger.
+ */
 @Experimental(since = "0.1")
 public final class OfferLedgers<G> {
     public static final int KINDS_MAX = 10_000;
 
     private final Map<G, OfferLedger> ledgers = new HashMap<>();
 
-    /** It waits, from now on if it did not before. */
+    /** Opens a ledger for a waiting kind, unless it already has one. */
     public void open(G kind, Instant now) {
         if (!ledgers.containsKey(kind) && ledgers.size() < KINDS_MAX) {
             ledgers.put(kind, new OfferLedger(now));
         }
     }
 
-    /** It waits no more. */
+    /** Removes the ledger of a kind that is no longer waiting. */
     public void close(G kind) {
         ledgers.remove(kind);
     }
 
-    /** Nothing waits any more but of these kinds. */
+    /** Removes all ledgers except those of the given kinds. */
     public void closeOthers(Set<G> kinds) {
         ledgers.keySet().retainAll(kinds);
     }

@@ -3,7 +3,7 @@ package io.moorage.workload.offer;
 import io.moorage.api.Experimental;
 import java.util.List;
 
-/** Asks the deciders in turn; the first that does not say yes counts. */
+/** A chain of deciders, evaluated in order. The first verdict other than {@link Verdict.Yes} is the result. */
 @Experimental(since = "0.1")
 public final class OfferMatcher<W> {
     private final List<Decider<W>> deciders;
@@ -12,7 +12,11 @@ public final class OfferMatcher<W> {
         this.deciders = List.copyOf(deciders);
     }
 
-    /** @param decider the name of the one that said it; empty for yes */
+    /**
+     * The result of matching a workload against an offer.
+     *
+     * @param decider the name of the decider that gave the verdict, or empty if all deciders accepted
+     */
     public record Answer(String decider, Verdict verdict) {
         static final Answer YES = new Answer("", Verdict.YES);
     }

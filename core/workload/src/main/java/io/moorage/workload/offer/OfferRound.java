@@ -22,14 +22,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers all offers of one event. What waits takes turns, and so do agents, so that neither a large app nor the first agent takes all.
- * Every offer is accepted or declined in the same batch.
+ * A placement pass over all offers of one event. Both workloads and agents are visited round-robin, so that neither a
+ * large app nor the first agent gets every launch. Each offer is accepted or declined in the same batch.
  */
 @Experimental(since = "0.1")
 public final class OfferRound<K, G, W> {
-    /** So that one batch stays far below the time that a callback may take. */
+    /** The maximum number of launches per round, which keeps a turn well within the callback time limit. */
     public static final int LAUNCHES_MAX = 2_000;
-    /** Of all commands and environments launched in one round, so that it stays below what a batch may hold. */
+    /**
+     * The limit on the total length of commands and environments per round, which keeps the batch within its size
+     * limit.
+     */
     public static final int LAUNCH_CHARS_MAX = 4 * 1024 * 1024;
     /** Of all records that frameworks keep of what one round launches, for the same reason. */
     static final int RECORD_CHARS_MAX = 2 * 1024 * 1024;
@@ -85,12 +88,12 @@ public final class OfferRound<K, G, W> {
                 .toList();
     }
 
-    /** All that is offered, also what is not left any more. */
+    /** Returns all offers of this round, including those that are used up. */
     public List<AgentOffer> offers() {
         return offers;
     }
 
-    /** Launches what fits and answers all offers. The first of {@code wanted} has the first turn. */
+    /** Launches the tasks that fit, starting with the first of {@code wanted}, and responds to every offer. */
     public void run(List<Launchable<K>> wanted) {
         var queue = new ArrayDeque<>(wanted);
         while (!queue.isEmpty() && !full()) {

@@ -4,11 +4,11 @@ import io.moorage.api.Experimental;
 import io.moorage.api.TaskInfo;
 
 /**
- * What a round of offers asks its framework. Called many times in one turn, so it must be quick.
+ * The framework callbacks used by an {@link OfferRound}. They run many times per turn and must be fast.
  *
- * @param <K> what waits in the launch queue
- * @param <G> its kind: what does not fit for one of a kind fits for none
- * @param <W> what the deciders look at
+ * @param <K> the key in the launch queue
+ * @param <G> the workload kind; if one key of a kind does not fit an offer, none does
+ * @param <W> the workload description that deciders examine
  */
 @Experimental(since = "0.1")
 public interface Placement<K, G, W> {
@@ -16,13 +16,16 @@ public interface Placement<K, G, W> {
 
     W work(K key);
 
-    /** In which role it is offered what it needs; the same for all of a kind. */
+    /** Returns the role and reservations that the workload may use. It must be the same for all workloads of a kind. */
     RoleClaim claim(W work);
 
-    /** Makes a task of it for this agent, which does, with resources by name alone, and keeps what must be kept of it: it is launched in this turn. */
+    /**
+     * Creates and records a task for an offer that passed all deciders. The task must request resources by name only,
+     * and is launched in this turn.
+     */
     TaskInfo launch(K key, AgentOffer offer);
 
-    /** Whether the framework takes one launch more. */
+    /** Returns whether the framework can launch another task. */
     default boolean hasRoom() {
         return true;
     }

@@ -9,33 +9,33 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What a piece of work may live from.
+ * The role and reservations from which a workload may take resources.
  *
- * @param role in which it is offered
- * @param reserved whether it uses what is reserved for that role or one above
+ * @param role the role whose offers the workload uses
+ * @param reserved whether the workload uses resources reserved for that role or its ancestors
  */
 @Experimental(since = "0.1")
 public record RoleClaim(Role role, Reserved reserved) {
     public static final RoleClaim DEFAULT = of(Role.DEFAULT);
 
-    /** What is reserved, beside what is everybody's. */
+    /** The policy for using reserved resources. */
     public enum Reserved {
-        /** Uses it first. */
+        /** Use reserved resources first, then unreserved ones. */
         TOO,
         NEVER,
         ONLY
     }
 
-    /** All that is offered in that role. */
+    /** Returns a claim on both reserved and unreserved resources offered in the role. */
     public static RoleClaim of(Role role) {
         return new RoleClaim(role, Reserved.TOO);
     }
 
     /**
-     * As Marathon's fields say it.
+     * Returns the claim described by Marathon's role fields.
      *
-     * @param role if one is named; else the one that is accepted besides '*' is meant
-     * @param accepted '*' for what is everybody's, a role for what is reserved; empty for both
+     * @param role the explicit role; if empty, the accepted role other than {@code *} is used
+     * @param accepted {@code *} for unreserved resources and a role name for reserved ones; an empty list accepts both
      */
     public static RoleClaim accepting(Optional<Role> role, List<String> accepted) {
         var named = accepted.stream().filter(name -> !name.equals("*")).findFirst();
@@ -46,9 +46,9 @@ public record RoleClaim(Role role, Reserved reserved) {
     }
 
     /**
-     * The role of that name.
+     * Parses a role name, returning {@code *} if it is invalid.
      *
-     * @param problem told what is wrong with it; the answer is '*' then
+     * @param problem receives the error message for an invalid name
      */
     public static Role readRole(String name, Consumer<String> problem) {
         try {
@@ -60,8 +60,9 @@ public record RoleClaim(Role role, Reserved reserved) {
     }
 
     /**
-     * What a task may be given of it: disks of their own, volumes and what can be taken back are asked for by their names only. Ports are
-     * hardly ever reserved, and everybody's will do.
+     * Returns the part of the resources that a task with this claim may use. Separate disks, volumes and revocable
+     * resources are excluded because they must be requested explicitly. Unreserved ports are always included, since
+     * ports are rarely reserved.
      */
     public Resources usable(Resources some) {
         var chosen = some.allocatableTo(role)

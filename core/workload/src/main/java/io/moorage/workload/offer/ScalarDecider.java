@@ -5,7 +5,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import java.util.function.Function;
 
-/** Compares cpus, memory and disk with what one task needs, in thousandths, as the master does. */
+/** A decider that checks CPUs, memory and disk for one task. Like the master, it compares thousandths. */
 @Experimental(since = "0.1")
 public final class ScalarDecider<W> implements Decider<W> {
     private final Function<W, Sizes> sizes;

@@ -4,11 +4,11 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 
 /**
- * What one task holds.
+ * The scalar resources of one task.
  *
- * @param cpus in cores
- * @param mem in MiB
- * @param disk in MiB
+ * @param cpus the CPUs in cores
+ * @param mem the memory in MiB
+ * @param disk the disk space in MiB
  */
 @Experimental(since = "0.1")
 public record Sizes(double cpus, double mem, double disk) {

@@ -3,8 +3,8 @@ package io.moorage.workload.offer;
 import io.moorage.api.Experimental;
 
 /**
- * Begins nothing on an agent whose machine is maintained soon or now: what runs once might not end before, and what is to run on would
- * have to leave again.
+ * A decider that rejects agents with current or imminent maintenance. A one-off task might not finish in time there,
+ * and a long-running task would have to move again.
  */
 @Experimental(since = "0.1")
 public final class StayingDecider<W> implements Decider<W> {

@@ -2,30 +2,30 @@ package io.moorage.workload.offer;
 
 import io.moorage.api.Experimental;
 
-/** What one decider says of one piece of work and one agent. */
+/** A decider's result for one workload and one agent. */
 @Experimental(since = "0.1")
 public sealed interface Verdict {
     Verdict YES = new Yes();
 
-    /** Nothing is in the way. */
+    /** The agent is suitable. */
     record Yes() implements Verdict {}
 
-    /** Nothing is wrong with the agent; it is too early. The sentence says until when or for what. */
+    /** The agent is suitable, but the launch must wait. {@code sentence} gives the time or condition. */
     record Wait(String sentence) implements Verdict {}
 
     /**
-     * Something is in the way; the sentence says what, with ids and amounts.
+     * The agent is unsuitable. {@code sentence} gives the cause, with IDs and amounts.
      *
-     * @param missing the part of what is needed that is not there, from 0 to 1
+     * @param missing the fraction of the requirement that is unmet, from 0 to 1
      */
     record No(Reason reason, String sentence, double missing) implements Verdict {
-        /** Of something that is there or is not. */
+        /** Creates a rejection for an all-or-nothing requirement. */
         public No(Reason reason, String sentence) {
             this(reason, sentence, 1);
         }
     }
 
-    /** What an agent lacks, in the order in which most schedulers ask. */
+    /** The category of a rejection, in the order in which most schedulers check. */
     enum Reason {
         CONSTRAINT,
         MAINTENANCE,
@@ -36,7 +36,7 @@ public sealed interface Verdict {
         OTHER
     }
 
-    /** Empty for yes. */
+    /** Returns the explanation, or an empty string for {@link Yes}. */
     default String sentence() {
         return switch (this) {
             case Yes yes -> "";

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What waits under one id, and what came of the offers that it was held against.
+ * A report on a waiting workload and the offers evaluated for it.
  *
- * @param frameworkId whose offers it waits for, once there is one
- * @param waiting how many tasks of it wait for an offer
- * @param claim in which role it waits for them, and what of them it takes
- * @param wants what each asks for
- * @param ledger absent before it was held against any
- * @param sentences why it is as it is, in the framework's own words
+ * @param frameworkId the ID of the workload's framework, once assigned
+ * @param waiting the number of tasks waiting for an offer
+ * @param claim the role and reservations that the tasks may use
+ * @param wants the resources that each task needs
+ * @param ledger the offer statistics, or empty before any offer has been evaluated
+ * @param sentences the framework's own explanation of the current state
  */
 @Experimental(since = "0.1")
 public record WaitingWork(
@@ -31,7 +31,10 @@ public record WaitingWork(
         sentences = List.copyOf(sentences);
     }
 
-    /** The agent that lacked least: its no came from the last of the deciders that said no; of those the one with most of it, and the newest. */
+    /**
+     * Returns the rejected agent that came closest to matching: the one that failed the latest check. Ties go to the
+     * smallest shortfall, then to the most recent verdict.
+     */
     public Optional<OfferLedger.Entry> nearestMiss() {
         return ledger.stream()
                 .flatMap(known -> known.lastAnswers().stream())
@@ -42,7 +45,7 @@ public record WaitingWork(
                         .thenComparing(OfferLedger.Entry::at));
     }
 
-    /** As readers of the master's API get it. */
+    /** Returns the JSON representation served by the master's API. */
     public ObjectNode toJson() {
         var json = JsonText.object().put("id", id).put("waiting", waiting);
         json.put("role", claim.role().value());

@@ -1,4 +1,4 @@
-/** Which work goes to which agent, decided offer by offer, and the sentences that say why not. */
+/** Matching of workloads to offers, with explanations for rejected offers. */
 @NullMarked
 package io.moorage.workload.offer;
 

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Reads what was put: JSON records, each with its version in {@code v}. A record of a newer version stops the plugin: reading half of it
- * and writing it back would lose the rest. One that cannot be read at all is set aside, so that it cannot stop the others.
+ * A reader of a scheduler's stored JSON records, each of which has its version in the field {@code v}.
+ *
+ * <p>A record with a newer version stops the plugin, because reading part of it and writing it back would lose data. An
+ * unreadable record is reported and skipped so that the others still load.
  */
 @Experimental(since = "0.1")
 public final class StateReader {
@@ -19,15 +21,17 @@ public final class StateReader {
     private final int versionMax;
     private final BiConsumer<String, String> setAside;
 
-    /** Makes something of one record; what it throws sets the record aside. */
+    /** A consumer of one stored record. If it throws, the record is reported as unreadable and skipped. */
     @FunctionalInterface
     public interface RecordReader<R> {
         void read(String key, R json);
     }
 
     /**
-     * @param versionMax the newest that is understood
-     * @param setAside is told the keys of records that cannot be read, and why
+     * Creates a reader.
+     *
+     * @param versionMax the newest supported version
+     * @param setAside receives the key and error message of each unreadable record
      */
     public StateReader(int versionMax, BiConsumer<String, String> setAside) {
         this.versionMax = versionMax;
@@ -35,15 +39,15 @@ public final class StateReader {
     }
 
     /**
-     * Reads JSON records, in the order of their keys if they are sorted.
+     * Reads JSON records in the map's iteration order.
      *
-     * @throws IllegalStateException if one is of a newer version
+     * @throws IllegalStateException if a record has a newer version
      */
     public void readJson(Map<String, Blob> stored, RecordReader<ObjectNode> reader) {
         read(stored, (key, value) -> reader.read(key, parse(key, value)));
     }
 
-    /** The same for records of any shape, whose reader calls {@link #refuseNewer}. */
+    /** Reads records of any format, like {@link #readJson}. The reader must call {@link #refuseNewer} itself. */
     public void read(Map<String, Blob> stored, RecordReader<Blob> reader) {
         stored.forEach((key, value) -> {
             try {
@@ -67,8 +71,10 @@ public final class StateReader {
     }
 
     /**
-     * @throws IllegalStateException if the version is newer than is known; not to be caught
-     * @throws IllegalArgumentException if it is none
+     * Checks that a record's version is supported.
+     *
+     * @throws IllegalStateException if the version is newer than {@code known}; callers must not catch this
+     * @throws IllegalArgumentException if the version is less than 1
      */
     public static void refuseNewer(String key, int version, int known) {
         if (version > known) {

@@ -13,19 +13,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Puts and deletes that wait until they are flushed into a batch, the last of each key alone. A turn that failed half way loses
- * nothing: the next one carries them. As large as what one turn changes.
+ * A buffer of puts and deletes that keeps the last change per key until it is flushed into a batch. If a turn fails
+ * partway, the next turn flushes its changes. The buffer grows with the number of keys changed in a turn.
  */
 @Experimental(since = "0.1")
 public final class StateWriter {
     private Map<String, Optional<Supplier<Blob>>> unflushed = new LinkedHashMap<>();
 
-    /** The record becomes bytes when it is flushed; until then it must not change. */
+    /** Buffers a record. It is serialized at flush time and must not be modified before then. */
     public void put(String key, JsonNode json) {
         put(key, () -> json);
     }
 
-    /** The record is made when it is flushed, so that one which is replaced before costs nothing. */
+    /** Buffers a record that is built at flush time, so that it costs nothing if it is replaced first. */
     public void put(String key, Supplier<? extends JsonNode> json) {
         unflushed.put(key, Optional.of(() -> Blob.utf8(JsonText.print(json.get()))));
     }

@@ -7,12 +7,15 @@ import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The fields of stored records. One that must be there and is not is an {@link IllegalArgumentException}. Times are in milliseconds. */
+/**
+ * Accessors for the fields of stored records. A missing required field causes an {@link IllegalArgumentException}.
+ * Times are stored as epoch milliseconds.
+ */
 @Experimental(since = "0.1")
 public final class StoredJson {
     private StoredJson() {}
 
-    /** A record with nothing but its version. */
+    /** Returns a new record that contains only its version. */
     public static ObjectNode begin(int version) {
         return JsonText.object().put(StateReader.VERSION, version);
     }

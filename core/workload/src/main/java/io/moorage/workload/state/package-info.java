@@ -1,4 +1,4 @@
-/** Records that outlive the master: gathered into batches, read again at the start. */
+/** Durable scheduler state, written in batches and read back at startup. */
 @NullMarked
 package io.moorage.workload.state;
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Hands each event that is no request to who deals with it. */
+/** A dispatcher that routes every scheduler event except HTTP requests to its handler. */
 @Experimental(since = "0.1")
 public final class EventDispatcher<I extends LaunchedTask> {
     private static final Filters STAYS = new Filters(Duration.ofMinutes(5));
@@ -23,21 +23,21 @@ public final class EventDispatcher<I extends LaunchedTask> {
     private final Planner planner;
     private Optional<FrameworkId> frameworkId = Optional.empty();
 
-    /** The part of a framework that plans what to launch and to end. */
+    /** The part of a framework that decides which tasks to launch and kill. */
     public interface Planner {
-        /** The master takes calls from now on, and knows nothing of earlier wishes for offers. */
+        /** Called after subscription. The master now accepts calls and has no record of earlier demand for offers. */
         void subscribed();
 
-        /** Answers all of these offers in this turn. */
+        /** Accepts or declines all of the offers in this turn. */
         void offered(Turn turn, List<Offer> offers);
 
-        /** Agents are to be maintained. Unless it says otherwise, a framework stays until what runs there has ended. */
+        /** Handles inverse offers. The default declines them, so tasks stay on the agents until they terminate. */
         default void asked(Turn turn, List<InverseOffer> offers) {
             turn.call(new DeclineInverseOffers(
                     offers.stream().map(InverseOffer::id).toList(), STAYS));
         }
 
-        /** A timer fired. */
+        /** Called when a timer fires. */
         void awake(Turn turn);
     }
 
@@ -75,7 +75,7 @@ public final class EventDispatcher<I extends LaunchedTask> {
         }
     }
 
-    /** Absent until the master has given one. */
+    /** Returns the framework ID, or empty until the master has assigned one. */
     public Optional<FrameworkId> frameworkId() {
         return frameworkId;
     }

@@ -6,28 +6,28 @@ import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.Turn;
 
 /**
- * What a framework makes of facts about its tasks. A fact may come late or twice; what it means is put in the turn that tells it, for
- * the fact is acknowledged in the same batch.
+ * A framework's callbacks for task status changes. Updates may arrive late or more than once. Store their consequences
+ * in the same turn, because that turn's batch acknowledges the update.
  */
 @Experimental(since = "0.1")
 public interface InstanceListener<I extends LaunchedTask> {
-    /** Its agent says that it has it: staging, starting or running. */
+    /** Called when the agent reports the task as staging, starting or running. */
     void reached(Turn turn, I instance, TaskStatus status);
 
-    /** Its agent cannot be reached; it may still run. */
+    /** Called when the task's agent is unreachable. The task may still be running. */
     void unreachable(Turn turn, I instance);
 
-    /** It has ended for good; the framework removes it from the tracker. */
+    /** Called when the task has terminated. The framework must remove it from the tracker. */
     void ended(Turn turn, I instance, TaskStatus status);
 
-    /** Its agent is gone for good, and nobody will ever say how it ended. */
+    /** Called when the task's agent is permanently gone, so that the task's outcome will never be reported. */
     default void gone(Turn turn, I instance, TaskStatus status) {
         ended(turn, instance, status);
     }
 
-    /** Whether it is to end: then it is told so again after a restart. */
+    /** Returns whether the task is being killed. If so, the kill is sent again after a restart. */
     boolean stopping(I instance);
 
-    /** Its agent was not heard of since this incarnation began, and now is, or is known to be away. */
+    /** Called when the task's agent first reports in this incarnation, or is found to be unavailable. */
     default void settled(I instance) {}
 }

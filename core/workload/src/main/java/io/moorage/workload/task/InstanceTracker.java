@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The tasks that were launched and have not ended, by id, by what they belong to and by agent, each in the order of launch. As large as
- * the number of tasks that its user launches.
+ * An index of live tasks by ID, owner and agent, each in launch order. It grows with the number of tasks that the
+ * caller launches.
  *
- * @param <G> what they belong to: an app, a job
+ * @param <G> the owner of a task, such as an app or a job
  */
 @Experimental(since = "0.1")
 public final class InstanceTracker<G, I extends LaunchedTask> {
@@ -31,7 +31,7 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
         this.owner = owner;
     }
 
-    /** Adds or replaces an instance; returns the one before. Owner and agent of an instance never change. */
+    /** Adds or replaces an instance and returns the previous one. An instance's owner and agent must not change. */
     public Optional<I> put(I instance) {
         byOwner.computeIfAbsent(owner.apply(instance), absent -> new LinkedHashMap<>())
                 .put(instance.taskId(), instance);
@@ -62,27 +62,27 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
         return instances.size();
     }
 
-    /** A view. */
+    /** Returns an unmodifiable view of all instances. */
     public Collection<I> all() {
         return Collections.unmodifiableCollection(instances.values());
     }
 
-    /** A copy. */
+    /** Returns a copy of the owner's instances. */
     public List<I> of(G of) {
         return List.copyOf(byOwner.getOrDefault(of, Map.of()).values());
     }
 
-    /** Those of which something runs; a view. */
+    /** Returns an unmodifiable view of the owners that have instances. */
     public Set<G> owners() {
         return Collections.unmodifiableSet(byOwner.keySet());
     }
 
-    /** A copy. */
+    /** Returns a copy of the instances on the agent. */
     public List<I> on(AgentId agentId) {
         return List.copyOf(byAgent.getOrDefault(agentId, Map.of()).values());
     }
 
-    /** The agents that run something; a view. */
+    /** Returns an unmodifiable view of the agents that have instances. */
     public Set<AgentId> agents() {
         return Collections.unmodifiableSet(byAgent.keySet());
     }

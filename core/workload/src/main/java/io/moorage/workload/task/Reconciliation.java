@@ -18,13 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks what has become of the tasks of an earlier incarnation, and now and then of all. What is on an agent that has not been heard of
- * since this incarnation began is neither replaced nor forgotten: silence is not loss.
+ * Task reconciliation, both after a scheduler restart and periodically. Tasks on an agent that has not reported in this
+ * incarnation are neither replaced nor removed, because they may still be running.
  */
 @Experimental(since = "0.1")
 public final class Reconciliation<I extends LaunchedTask> {
     public static final Duration EVERY = Duration.ofMinutes(10);
-    /** Ended in one turn, of all that went with their agents, so that its puts stay far below what a batch may hold. */
+    /**
+     * The maximum number of tasks from gone agents processed per turn, which keeps the resulting writes well within the
+     * batch limit.
+     */
     public static final int GONE_PER_TURN_MAX = 500;
 
     private final InstanceTracker<?, I> tracker;
@@ -34,31 +37,38 @@ public final class Reconciliation<I extends LaunchedTask> {
     private boolean subscribed;
     private Instant reconcileAt = Instant.MAX;
 
-    /** @param tracker with all stored tasks and no other */
+    /**
+     * Creates the reconciliation state for a new incarnation.
+     *
+     * @param tracker a tracker that contains exactly the stored tasks
+     */
     public Reconciliation(InstanceTracker<?, I> tracker, InstanceListener<I> listener) {
         this.tracker = tracker;
         this.listener = listener;
         unsettled = new HashSet<>(tracker.agents());
     }
 
-    /** Whether the master takes calls already. */
+    /** Returns whether the framework is subscribed, so that the master accepts its calls. */
     public boolean subscribed() {
         return subscribed;
     }
 
-    /** Whether the task's agent has been heard of, or is known to be away. */
+    /** Returns whether the task's agent has reported or is known to be unavailable. */
     public boolean settled(I instance) {
         return !unsettled.contains(instance.agentId());
     }
 
-    /** Asks for what is known, tells again what was told to stop; the fates of the other agents come one by one. */
+    /**
+     * Reconciles the tasks on agents whose state is known and resends pending kills. The remaining agents are handled
+     * as their recovery outcomes arrive.
+     */
     public void subscribed(Turn turn) {
         subscribed = true;
         reconcile(turn);
         tracker.all().stream().filter(listener::stopping).forEach(turn::kill);
     }
 
-    /** The fate of one agent. */
+    /** Handles the recovery outcome of one agent. */
     public void recovered(Turn turn, AgentId agentId, AgentFate fate) {
         unsettled.remove(agentId);
         var instances = tracker.on(agentId);
@@ -75,7 +85,7 @@ public final class Reconciliation<I extends LaunchedTask> {
         instances.forEach(listener::settled);
     }
 
-    /** All fates have been told; what is on agents that nobody spoke of is asked for. */
+    /** Handles the end of recovery by reconciling the tasks on agents for which no outcome was reported. */
     public void recovered(Turn turn) {
         var rest = tracker.all().stream().filter(instance -> !settled(instance)).toList();
         unsettled.clear();
@@ -85,7 +95,7 @@ public final class Reconciliation<I extends LaunchedTask> {
         rest.forEach(listener::settled);
     }
 
-    /** A timer fired: asks for all if it is time to. */
+    /** Handles a timer by running the periodic reconciliation if it is due. */
     public void awake(Turn turn) {
         if (!turn.now().isBefore(reconcileAt)) {
             reconcile(turn);
@@ -97,7 +107,10 @@ public final class Reconciliation<I extends LaunchedTask> {
         reconcileAt = turn.now().plus(EVERY);
     }
 
-    /** The end of a turn, before anything is planned: ends those that are gone with their agents, so many a turn. */
+    /**
+     * Reports up to {@link #GONE_PER_TURN_MAX} tasks from gone agents to the listener. Call this at the end of each
+     * turn, before planning.
+     */
     public void settle(Turn turn) {
         for (int ended = 0; ended < GONE_PER_TURN_MAX && !gone.isEmpty(); ended++) {
             tracker.find(gone.removeFirst().taskId())
@@ -120,7 +133,7 @@ public final class Reconciliation<I extends LaunchedTask> {
                 Optional.empty());
     }
 
-    /** When this is due again; {@link Instant#MAX} for never. */
+    /** Returns the time at which reconciliation next needs a turn, or {@link Instant#MAX} for never. */
     public Instant wakeAt(Instant now) {
         return gone.isEmpty() ? reconcileAt : now;
     }

@@ -7,7 +7,10 @@ import io.moorage.api.scheduler.SchedulerCall.Acknowledge;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.Turn;
 
-/** Applies facts about tasks. Late and doubled ones change nothing; each is acknowledged in the batch that puts what it meant. */
+/**
+ * A handler of task status updates. Late and duplicate updates have no effect. Each update is acknowledged in the batch
+ * that stores its consequences.
+ */
 @Experimental(since = "0.1")
 public final class StatusUpdates<I extends LaunchedTask> {
     private final InstanceTracker<?, I> tracker;
@@ -18,7 +21,10 @@ public final class StatusUpdates<I extends LaunchedTask> {
     /** The stored records that cannot be read. */
     @FunctionalInterface
     public interface UnreadableRecords {
-        /** Whether one of them is this task's: then it is let be. Once it has ended the record may go. */
+        /**
+         * Returns whether the task has an unreadable record, in which case the task is not killed. The record may be
+         * deleted once the task has terminated.
+         */
         boolean have(TaskStatus status);
     }
 

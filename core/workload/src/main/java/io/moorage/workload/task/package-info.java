@@ -1,4 +1,4 @@
-/** The tasks that were launched, and what is known of them. */
+/** Tracking, status updates and reconciliation of launched tasks. */
 @NullMarked
 package io.moorage.workload.task;
 

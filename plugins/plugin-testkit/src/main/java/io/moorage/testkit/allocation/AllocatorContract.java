@@ -5,13 +5,13 @@ import io.moorage.api.allocation.SnapshotAllocator;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of allocators, over the same seeds on every machine. The tests of an allocator extend it; a failure names the rule, the
- * seed and the row.
+ * The contract tests that every allocator must pass. Extend this class in the allocator's tests. The seeds are the same
+ * on every machine, and a failure reports the rule, the seed and the plan row.
  */
 public abstract class AllocatorContract {
     private final AllocatorChecks checks = new AllocatorChecks(this::allocator);
 
-    /** A new one. */
+    /** Returns a new instance of the allocator under test. */
     protected abstract SnapshotAllocator allocator();
 
     @Test
@@ -44,7 +44,7 @@ public abstract class AllocatorContract {
         checks.nobodyStarves();
     }
 
-    /** Only of an allocator that says why it leaves something. */
+    /** Applies only to allocators that implement {@code whyLeft}. */
     @Test
     void shouldOfferSomethingToWhoDoesWhatItSays() {
         checks.reasonsHold();

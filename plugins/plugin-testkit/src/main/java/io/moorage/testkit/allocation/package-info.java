@@ -1,4 +1,4 @@
-/** What every allocator owes, as tests that each runs. */
+/** Contract tests for allocator plugins. */
 @NullMarked
 package io.moorage.testkit.allocation;
 

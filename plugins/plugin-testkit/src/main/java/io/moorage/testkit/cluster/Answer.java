@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.api.scheduler.Response;
 
-/** What a client got over HTTP: from the scheduler, or as the master answers in its place. */
+/** An HTTP response from the scheduler, or from the master on its behalf. */
 public record Answer(int status, String body) {
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -13,7 +13,7 @@ public record Answer(int status, String body) {
         return new Answer(response.status(), response.body().toUtf8());
     }
 
-    /** The body as JSON. */
+    /** Parses the body as JSON, failing the test if it is malformed. */
     public JsonNode json() {
         try {
             return MAPPER.readTree(body);

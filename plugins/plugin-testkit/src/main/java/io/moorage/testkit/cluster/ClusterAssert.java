@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 
-/** What a test says of a cluster: {@code assertThat(cluster).runsOnEachAgent(1)}. */
+/** AssertJ assertions for a simulated cluster, such as {@code assertThat(cluster).runsOnEachAgent(1)}. */
 public final class ClusterAssert extends AbstractAssert<ClusterAssert, SimulatedCluster> {
     private ClusterAssert(SimulatedCluster cluster) {
         super(cluster, ClusterAssert.class);
@@ -17,12 +17,15 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
         return new ClusterAssert(cluster);
     }
 
-    /** Each host whose agent is up runs that many tasks, reachable or not; a host without an agent is not looked at. */
+    /**
+     * Verifies that every host whose agent is up, reachable or not, runs exactly {@code count} tasks. Other hosts are
+     * ignored.
+     */
     public ClusterAssert runsOnEachAgent(int count) {
         return runsOnEachAgent(count, count == 1 ? "task" : "tasks", task -> true);
     }
 
-    /** The same of the tasks of one name. */
+    /** Like {@link #runsOnEachAgent(int)}, but counts only tasks with the given name. */
     public ClusterAssert runsOnEachAgent(int count, String name) {
         return runsOnEachAgent(count, "'" + name + "'", task -> task.name().equals(name));
     }
@@ -53,7 +56,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
         return tasks.isEmpty() ? this : fail("Expected no running tasks, but found %s.".formatted(tasks));
     }
 
-    /** Whatever runs is named by what the scheduler has put, so that its next incarnation knows of it. */
+    /** Verifies that every running task appears in the stored state, so that a restarted scheduler knows it. */
     public ClusterAssert hasNoOrphans() {
         var orphans = actual.tasks().stream()
                 .filter(task -> !actual.isNamed(task.id()))
@@ -65,7 +68,7 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
                         .formatted(orphans));
     }
 
-    /** Of tasks that were launched and have ended, nothing that the scheduler has put still speaks. */
+    /** Verifies that no terminated task appears in the scheduler's stored state. */
     public ClusterAssert remembersOnlyWhatRuns() {
         var leaks = actual.endedTasks().stream().filter(actual::isNamed).toList();
         return leaks.isEmpty()

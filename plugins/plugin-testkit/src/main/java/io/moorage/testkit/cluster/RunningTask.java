@@ -3,18 +3,18 @@ package io.moorage.testkit.cluster;
 import io.moorage.api.ContainerId;
 import io.moorage.api.TaskInfo;
 
-/** A task that a host runs now, whatever master and scheduler know of it. */
+/** A task that is actually running on a host, whether or not the master and scheduler know it. */
 public record RunningTask(SimulatedAgent agent, TaskInfo info, ContainerId container) {
     public String id() {
         return info.taskId().value();
     }
 
-    /** As its scheduler named it; several tasks may have one name. */
+    /** Returns the name that the scheduler gave the task, which need not be unique. */
     public String name() {
         return info.name();
     }
 
-    /** The shell line or program. */
+    /** Returns the shell command or program. */
     public String command() {
         return info.command().value();
     }

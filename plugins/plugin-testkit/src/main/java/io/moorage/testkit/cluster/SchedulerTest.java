@@ -9,14 +9,14 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives each test of the class that asks for a {@link SimulatedCluster} one of its own, whose master hosts this scheduler. A test
- * that fails says its seed, how to see it again, and the last events of the cluster.
+ * Injects a new {@link SimulatedCluster} hosting the given scheduler into each test that declares such a parameter. A
+ * failing test reports its seed, the command to reproduce it and the cluster's last events.
  */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)
 public @interface SchedulerTest {
-    /** Made with its constructor without arguments, as a master does. */
+    /** The factory under test. As in a master, it is instantiated with its no-argument constructor. */
     Class<? extends SchedulerFactory> value();
 }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that runs once for each seed from 1 to this number, each in a cluster of its own: the same on every machine. With
- * {@code -Dmoorage.seed=N} it runs once, with that seed.
+ * Runs a test once for each seed from 1 to the given value, each time in a new cluster. Results are the same on every
+ * machine. With {@code -Dmoorage.seed=N}, the test runs only with that seed.
  */
 @Documented
 @Target(ElementType.METHOD)

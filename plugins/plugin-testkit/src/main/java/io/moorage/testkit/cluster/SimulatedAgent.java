@@ -4,7 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.simulation.SimAgent;
 import java.util.List;
 
-/** One host of the cluster with its agent, and what can happen to them. */
+/** A simulated host and its agent, with methods to inject faults. */
 public final class SimulatedAgent {
     private final SimulatedCluster cluster;
     private final SimAgent agent;
@@ -14,37 +14,40 @@ public final class SimulatedAgent {
         this.agent = agent;
     }
 
-    /** The host's name, as offers say it. */
+    /** Returns the hostname that appears in offers. */
     public String name() {
         return agent.name();
     }
 
-    /** As the master knows it; fails before the agent has registered. */
+    /** Returns the ID assigned by the master. Fails the test if the agent has not registered yet. */
     public AgentId id() {
         return cluster.idOf(this);
     }
 
-    /** What the host runs now, also while nobody reaches it. */
+    /** Returns the tasks running on the host, even while it is unreachable. */
     public List<RunningTask> tasks() {
         return agent.host().running().stream()
                 .map(config -> new RunningTask(this, config.task(), config.containerId()))
                 .toList();
     }
 
-    /** The network to it is cut until {@link #comeBack}, long enough for the master to give it up. Its tasks run on. */
+    /**
+     * Disconnects the host until {@link #comeBack} and advances time until the master marks the agent unreachable.
+     * Tasks keep running.
+     */
     public void lose() {
         cutOff();
         cluster.advanceUntil("the master marks " + name() + " unreachable", () -> cluster.isUnreachable(this));
     }
 
-    /** The network is there again and the agent's process runs: time passes until the master knows it again. */
+    /** Reconnects the host, starts the agent and advances time until it has reregistered. */
     public void comeBack() {
         reconnect();
         start();
         cluster.advanceUntil(name() + " is registered again", () -> cluster.isConnected(this));
     }
 
-    /** The network to it is cut; its tasks run on. */
+    /** Disconnects the host from the network. Tasks keep running. */
     public void cutOff() {
         cluster.network().cutOff(name());
     }
@@ -53,17 +56,17 @@ public final class SimulatedAgent {
         cluster.network().rejoin(name());
     }
 
-    /** kill -9 of the agent's process; its tasks run on. */
+    /** Kills the agent process as {@code kill -9} would. Tasks keep running. */
     public void kill() {
         agent.kill();
     }
 
-    /** The host goes down, and all its tasks with it. */
+    /** Powers off the host, terminating all its tasks. */
     public void losePower() {
         agent.losePower();
     }
 
-    /** Starts the agent's process after {@link #kill} or {@link #losePower}; it knows what it knew. */
+    /** Starts the agent with its persisted state after {@link #kill} or {@link #losePower}. */
     public void start() {
         agent.boot();
     }

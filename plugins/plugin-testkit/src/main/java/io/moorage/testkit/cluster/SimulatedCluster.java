@@ -27,9 +27,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * A cluster that hosts one scheduler, in simulated time: the production engines of master and agents, with clock, network, disks and
- * tasks simulated from a seed. Two clusters of one seed live the same life. Nothing happens unless a test lets time pass; with each
- * event the invariants of the cluster are checked, and what any scheduler owes ({@link SchedulerWatch}). Of one thread.
+ * A deterministic cluster that hosts one scheduler in simulated time. It runs the production master and agent engines
+ * with a simulated clock, network, disks and tasks. The same seed always produces the same run.
+ *
+ * <p>Nothing happens until the test advances time. Cluster invariants and the rules that every scheduler must follow
+ * ({@link SchedulerWatch}) are checked on each event. Not thread-safe.
  */
 public final class SimulatedCluster {
     private static final PluginId PLUGIN = new PluginId("plugin");
@@ -68,7 +70,7 @@ public final class SimulatedCluster {
         cluster.host(PLUGIN, scheduler).boot();
     }
 
-    /** A master that hosts this scheduler, and no agents yet. */
+    /** Creates a cluster with no agents and a master that hosts the given scheduler. */
     public static SimulatedCluster hosting(SchedulerFactory factory, long seed) {
         return new SimulatedCluster(factory, seed);
     }
@@ -79,7 +81,7 @@ public final class SimulatedCluster {
 
     // ---- agents and tasks ------------------------------------------------------------------------------------------
 
-    /** A host of 4 cpus and 4 GiB; its agent registers within some seconds. */
+    /** Adds a host with 4 CPUs and 4 GiB of memory. Its agent registers within a few simulated seconds. */
     public SimulatedAgent addAgent(String name) {
         return addAgent(name, 4, 4096);
     }
@@ -103,32 +105,32 @@ public final class SimulatedCluster {
         return agent;
     }
 
-    /** In the order in which they were added, those that are down as well. */
+    /** Returns all agents in the order in which they were added, including those that are down. */
     public List<SimulatedAgent> agents() {
         return List.copyOf(agents);
     }
 
-    /** What all hosts run. */
+    /** Returns the tasks running on all hosts. */
     public List<RunningTask> tasks() {
         return agents.stream().flatMap(agent -> agent.tasks().stream()).toList();
     }
 
-    /** Every task that starts from now on ends by itself with this exit code, so long after its start. */
+    /** Makes every task started from now on exit with the given code after running for the given time. */
     public void tasksExitWith(int code, Duration after) {
         ending = Optional.of(new SimHost.Ending(new ExitStatus.Exited(code), after));
     }
 
-    /** As at the beginning: a task that starts from now on runs until it is ended. */
+    /** Restores the default, in which newly started tasks run until they are killed. */
     public void tasksRunForEver() {
         ending = Optional.empty();
     }
 
-    /** A task exits now with this code. */
+    /** Makes the task exit now with the given code. */
     public void exit(RunningTask task, int code) {
         end(task, new ExitStatus.Exited(code));
     }
 
-    /** A signal ends a task now; 9 is what nobody survives. */
+    /** Terminates the task now with the given signal, such as 9 for SIGKILL. */
     public void kill(RunningTask task, int signal) {
         end(task, new ExitStatus.Signalled(signal));
     }
@@ -149,8 +151,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Time passes until everybody who can is connected and for 15 s no task has started or ended and the scheduler has put nothing.
-     * What waits longer than that, such as a long back-off, is waited for with {@link #advance}.
+     * Advances time until all reachable agents are connected and, for 15 s, no task has started or terminated and the
+     * stored state has not changed. Use {@link #advance} for longer waits, such as a long backoff.
      */
     public void settle() {
         var end = now().plus(SETTLE_MAX);
@@ -195,41 +197,44 @@ public final class SimulatedCluster {
 
     // ---- faults ----------------------------------------------------------------------------------------------------
 
-    /** kill -9 of the master's process. */
+    /** Kills the master process as {@code kill -9} would. */
     public void killMaster() {
         cluster.master().kill();
     }
 
-    /** The master starts and leads with what its registry has. */
+    /** Starts the master, which recovers from its registry and becomes leader. */
     public void startMaster() {
         cluster.master().boot();
     }
 
-    /** kill -9 of the master, and at once a new one on its registry. */
+    /** Kills the master and immediately starts a new one on the same registry. */
     public void restartMaster() {
         killMaster();
         startMaster();
     }
 
-    /** The master's host goes down, with what was not synced, and comes back at once. */
+    /** Powers off the master's host, losing unsynced writes, and restarts it immediately. */
     public void powerCycleMaster() {
         cluster.master().losePower();
         startMaster();
     }
 
-    /** The master loses its leadership and wins the next one. */
+    /** Makes the master lose leadership and win the next election. */
     public void changeLeader() {
         cluster.master().depose();
     }
 
-    /** The scheduler is stopped, as when it hangs, and made anew from what is committed. */
+    /** Stops the scheduler as if it had hung, and recreates it from committed state. */
     public void restartScheduler() {
         cluster.master().restartPlugin(PLUGIN, STEP);
     }
 
     /**
-     * Faults at random for that long, one every few seconds: all of the above, doubled and lost frames, stalled disks, frameworks
-     * torn down. Then everything is mended and started, also what the test had stopped, and settles; no task may be an orphan.
+     * Injects a random fault every few seconds for the given duration. Faults include those available as individual
+     * methods, duplicated and lost frames, stalled disks and framework teardowns.
+     *
+     * <p>Afterwards, clears all faults, starts every stopped process (including those that the test stopped), lets the
+     * cluster settle and verifies that no task is orphaned.
      */
     public void weather(Duration duration) {
         var weather = new Weather(cluster);
@@ -263,7 +268,10 @@ public final class SimulatedCluster {
         return request("PUT", pathAndQuery, body);
     }
 
-    /** Asks the scheduler over HTTP; time passes until the answer leaves. 404, 503 and 504 are the master's own, as in production. */
+    /**
+     * Sends an HTTP request to the scheduler and advances time until the response is sent. As in production, the master
+     * itself responds with 404 for an unclaimed path, 503 if the scheduler is not running and 504 on a timeout.
+     */
     public Answer request(String method, String pathAndQuery, String body) {
         var parts = pathAndQuery.split("\\?", 2);
         if (scheduler.describe().pathPrefixes().stream()
@@ -295,7 +303,7 @@ public final class SimulatedCluster {
         return query;
     }
 
-    /** What the scheduler has put and not deleted, as committed. */
+    /** Returns the scheduler's committed key-value state. */
     public SortedMap<String, Blob> state() {
         return new TreeMap<>(cluster.master().image().decided().plugin(PLUGIN).entries());
     }
@@ -304,7 +312,7 @@ public final class SimulatedCluster {
         return SchedulerWatch.names(state(), taskId);
     }
 
-    /** How many tasks of that name the scheduler has launched so far. */
+    /** Returns the number of tasks with the given name that the scheduler has launched so far. */
     public long launched(String name) {
         return scheduler.launched().values().stream().filter(name::equals).count();
     }

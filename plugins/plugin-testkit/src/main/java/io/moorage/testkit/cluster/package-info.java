@@ -1,4 +1,4 @@
-/** A cluster in simulated time for the tests of a scheduler plugin: a JUnit extension, faults by name, and assertions. */
+/** A simulated cluster for testing scheduler plugins, with a JUnit extension, fault injection and assertions. */
 @NullMarked
 package io.moorage.testkit.cluster;
 
