@@ -29,6 +29,6 @@ class MesosDurationTest {
     void shouldSayWhatIsNoTime(String text) {
         assertThatThrownBy(() -> MesosDuration.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("time");
+                .hasMessageFindingMatch("is not a valid duration|is too long");
     }
 }

@@ -113,7 +113,7 @@ class RiskyCallsTest {
         Files.write(dir.resolve("Torn.class"), java.util.Arrays.copyOf(code, length));
         assertThatThrownBy(() -> RiskyCalls.in(dir))
                 .isInstanceOf(PluginRefusedException.class)
-                .hasMessageContaining("'Torn.class' is no class");
+                .hasMessageContaining("'Torn.class' is not a valid class file");
     }
 
     @Test
@@ -121,6 +121,6 @@ class RiskyCallsTest {
         Files.write(dir.resolve("Large.class"), new byte[RiskyCalls.CLASS_BYTES_MAX + 1]);
         assertThatThrownBy(() -> RiskyCalls.in(dir))
                 .isInstanceOf(PluginRefusedException.class)
-                .hasMessageContaining("16777216 bytes that are allowed");
+                .hasMessageContaining("exceeds the limit of 16777216 bytes");
     }
 }

@@ -71,13 +71,13 @@ class ZipUnpackingTest {
     void shouldRefuseABombOfOneEntry() throws IOException {
         var zip = zip(new byte[11_000_000], "a");
         assertThat(Files.size(zip)).isLessThan(20_000);
-        assertRefused(zip, "unpacks to more than the 10000000 bytes");
+        assertRefused(zip, "unpacks to more than the limit of 10000000 bytes");
     }
 
     @Test
     void shouldRefuseABombOfManyEntriesThatAreSmall() throws IOException {
         var names = IntStream.range(0, 101).mapToObj(i -> "a" + i).toArray(String[]::new);
-        assertRefused(zip(new byte[100_000], names), "unpacks to more than the 10000000 bytes");
+        assertRefused(zip(new byte[100_000], names), "unpacks to more than the limit of 10000000 bytes");
     }
 
     @Test
@@ -85,7 +85,7 @@ class ZipUnpackingTest {
         var names = IntStream.rangeClosed(0, ZipUnpacking.ENTRIES_MAX)
                 .mapToObj(i -> "a" + i)
                 .toArray(String[]::new);
-        assertRefused(zip(new byte[0], names), "20001 entries, at most 20000");
+        assertRefused(zip(new byte[0], names), "20001 entries (limit 20000)");
     }
 
     @Test
@@ -97,7 +97,7 @@ class ZipUnpackingTest {
         }
 
         // when, then
-        assertRefused(file, "at most 268435456 are allowed");
+        assertRefused(file, "bytes (limit 268435456)");
     }
 
     @ParameterizedTest
@@ -111,7 +111,7 @@ class ZipUnpackingTest {
                 ".",
             })
     void shouldRefuseNamesThatLeaveTheFolder(String name) throws IOException {
-        assertRefused(zip(new byte[] {1}, name), "would leave its folder");
+        assertRefused(zip(new byte[] {1}, name), "points outside the target directory");
         assertThat(dir.resolve("escaped")).doesNotExist();
     }
 

@@ -124,7 +124,7 @@ class AgentLinkTest {
         assertThat(RunningMaster.LIMITS.engine().agentAwayMax()).isLessThan(PINGS_TIME);
         assertThat(told.message())
                 .as("from when its link was closed it would be less")
-                .containsPattern("not been heard of for (?!2 )\\d+ s");
+                .containsPattern("not responded for (?!2 )\\d+ s");
     }
 
     @Test

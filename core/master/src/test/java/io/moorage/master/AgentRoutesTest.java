@@ -122,7 +122,7 @@ class AgentRoutesTest {
 
             // then
             assertThat(waitsFor(master, agent))
-                    .isEqualTo("framework '%s', whose task 't' has not ended".formatted(owner));
+                    .isEqualTo("framework '%s', whose task 't' has not terminated".formatted(owner));
 
             // when
             agent.update(new TaskId("t"), TaskState.TASK_KILLED);
@@ -130,7 +130,7 @@ class AgentRoutesTest {
 
             // then
             assertThat(waitsFor(master, agent))
-                    .isEqualTo("framework '%s' to acknowledge the end of task 't'".formatted(owner));
+                    .isEqualTo("framework '%s' to acknowledge the terminal status of task 't'".formatted(owner));
 
             // when
             framework.acknowledge(owner, killed);
@@ -159,7 +159,7 @@ class AgentRoutesTest {
             assertThat(post(master, "/" + id(agent) + "/gone", "").statusCode()).isEqualTo(200);
 
             // then
-            assertThat(agent.await(ToAgent.MarkedGone.class).sentence()).contains("for ever");
+            assertThat(agent.await(ToAgent.MarkedGone.class).sentence()).contains("permanently");
             assertThat(agent(master, agent).getString("standing")).isEqualTo("GONE");
             refused(post(master, "/" + id(agent) + "/drain", ""), 409, "it was marked gone at");
         }
@@ -201,8 +201,8 @@ class AgentRoutesTest {
             refused(
                     post(master, path + "/volumes/grow", "{\"volume\": %s, \"addition\": 0}".formatted(volume)),
                     400,
-                    "'addition' is a number of MiB above 0.");
-            refused(post(master, path + "/volumes/shrink", "{\"subtraction\": 1}"), 400, "'volume' is a disk");
+                    "'addition' must be a positive number of MiB.");
+            refused(post(master, path + "/volumes/shrink", "{\"subtraction\": 1}"), 400, "'volume' must be a disk");
             refused(
                     post(master, path + "/volumes/grow", "{\"volume\": %s, \"addition\": 500}".formatted(volume)),
                     400,
@@ -217,12 +217,12 @@ class AgentRoutesTest {
             assertThat(destroyed.statusCode()).as(destroyed.body()).isEqualTo(200);
             assertThat(unreserved.statusCode()).as(unreserved.body()).isEqualTo(200);
             assertThat(agent(master, agent).containsKey("resourcesByKind")).isFalse();
-            refused(post(master, path + "/reserve", "{\"resources\": {}}"), 400, "'resources' is a list of resources");
+            refused(post(master, path + "/reserve", "{\"resources\": {}}"), 400, "'resources' must be a list of resources");
             refused(post(master, path + "/reserve", "{\"resources\": [{}]}"), 400, "expected a 'name'");
             refused(
                     post(master, path + "/reserve", "{\"resources\": [%s]}".formatted(disk.formatted(600, ""))),
                     400,
-                    "Cannot reserve: it takes disk:600");
+                    "Cannot reserve: the operation requires disk:600");
         }
     }
 
@@ -234,18 +234,18 @@ class AgentRoutesTest {
             var path = "/" + id(agent);
 
             // when, then
-            refused(post(master, "/nobody/drain", ""), 404, "Cannot drain agent 'nobody': there is no such agent.");
+            refused(post(master, "/nobody/drain", ""), 404, "Cannot drain agent 'nobody': no such agent.");
             refused(post(master, path + "/reactivate", ""), 409, "it is not deactivated");
-            refused(post(master, path + "/drain", "{\"markGone\": 1}"), 400, "'markGone' is true or false.");
+            refused(post(master, path + "/drain", "{\"markGone\": 1}"), 400, "'markGone' must be true or false.");
             refused(
                     post(master, path + "/drain", "{\"maxGracePeriodSeconds\": \"5m\"}"),
                     400,
-                    "'maxGracePeriodSeconds' is to be a number of seconds.");
+                    "'maxGracePeriodSeconds' must be a number of seconds.");
             refused(
                     post(master, path + "/drain", "{\"maxGracePeriodSeconds\": -1}"),
                     400,
-                    "A grace period lies between 0 s and 365 days");
-            refused(post(master, path + "/drain", "{\"grace\": 1}"), 400, "The body's field 'grace' is not known");
+                    "The grace period must be between 0 s and 365 days");
+            refused(post(master, path + "/drain", "{\"grace\": 1}"), 400, "Unknown field 'grace' in the request body");
             assertThat(master.get(AGENTS + "/nobody").statusCode()).isEqualTo(404);
             assertThat(master.json(AGENTS).getJsonArray("agents")).hasSize(1);
             assertThat(agent(master, agent).containsKey("drain")).isFalse();

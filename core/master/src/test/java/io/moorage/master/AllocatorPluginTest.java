@@ -71,9 +71,9 @@ class AllocatorPluginTest {
         "ends-itself, RUNNING, ThreadDeath",
         "gives-null, RUNNING, NullPointerException",
         "has-rows-without-end, RUNNING, more than 500000 rows",
-        "talks-nonsense, RUNNING, nothing is free of such an agent",
-        "blocks, UNRESPONSIVE, has not answered within 1000 ms",
-        "throws-in-constructor, FAILED, cannot be loaded",
+        "talks-nonsense, RUNNING, the agent is unknown or has no free resources",
+        "blocks, UNRESPONSIVE, no response within 1000 ms",
+        "throws-in-constructor, FAILED, failed to load",
     })
     void shouldOfferByTheBundledOneWhereTheChosenDoesHarm(String mode, String state, String reason) throws IOException {
         // when
@@ -115,8 +115,8 @@ class AllocatorPluginTest {
             // then
             assertThat(agent).isNotNull();
             assertThat(whyLeft(master))
-                    .contains("no rule keeps it from 4 cpus")
-                    .containsPattern("It says: agent '.+' is not for today$");
+                    .contains("the framework is eligible for 4 cpus")
+                    .containsPattern("Allocator's reason: agent '.+' is not for today$");
         }
     }
 
@@ -128,7 +128,7 @@ class AllocatorPluginTest {
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             // then
             assertThat(agent).isNotNull();
-            assertThat(whyLeft(master)).contains("no rule keeps it from 4 cpus").doesNotContain("It says");
+            assertThat(whyLeft(master)).contains("the framework is eligible for 4 cpus").doesNotContain("Allocator's reason");
         }
     }
 
@@ -137,7 +137,7 @@ class AllocatorPluginTest {
         assertThatThrownBy(() -> RunningMaster.start(RunningMaster.config(data, Map.of())
                         .withAllocator(Optional.of(ChosenAllocator.parse("nobody")))))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("There is no allocator 'nobody'; there are drf.");
+                .hasMessageContaining("Allocator 'nobody' not found (available: drf).");
     }
 
     @Test

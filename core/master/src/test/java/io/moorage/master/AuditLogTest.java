@@ -59,12 +59,12 @@ class AuditLogTest {
             assertThat(lines().get(0).getJsonObject("asked")).isEqualTo(new JsonObject("{\"limits\": {\"cpus\": 3}}"));
             said(lines().get(1), "POST", drain, 200);
             said(lines().get(2), "POST", "/agents/nobody/gone", 404);
-            assertThat(lines().get(2).getString("message")).contains("there is no such agent");
+            assertThat(lines().get(2).getString("message")).contains("no such agent");
             assertThat(lines().get(3).getString("path")).isEqualTo("/moorage/v1/plugins");
             assertThat(lines().get(3).getInteger("status")).isGreaterThanOrEqualTo(400);
             assertThat(lines().get(3).getString("message")).isNotEmpty();
             said(lines().get(4), "PUT", "/weights/eng", 400);
-            assertThat(lines().get(4).getString("message")).contains("'wait' is not known");
+            assertThat(lines().get(4).getString("message")).contains("Unknown field 'wait'");
         }
 
         // when

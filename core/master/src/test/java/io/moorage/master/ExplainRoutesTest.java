@@ -42,7 +42,7 @@ class ExplainRoutesTest {
             // then
             assertThat(refusal.getString("rule")).isEqualTo("quota-limit");
             var example = refusal.getJsonArray("examples").getJsonObject(0);
-            assertThat(example.getString("sentence")).contains("role 'eng' may hold 0 cpus");
+            assertThat(example.getString("sentence")).contains("role 'eng' is limited to 0 cpus");
             assertThat(example.getJsonArray("advice").getJsonObject(0))
                     .isEqualTo(
                             new JsonObject(
@@ -74,9 +74,9 @@ class ExplainRoutesTest {
             // when, then
             assertThat(master.get(ROOT + "/frameworks/none").statusCode()).isEqualTo(404);
             assertThat(master.json(ROOT + "/frameworks/none").getString("message"))
-                    .contains("No framework 'none'");
+                    .contains("Framework 'none' has not subscribed");
             assertThat(master.json(ROOT + "/roles/eng/web").getString("message"))
-                    .contains("in role 'eng/web'");
+                    .contains("Role 'eng/web' is not in use");
             assertThat(master.get(ROOT + "/roles/eng?cpus=many").statusCode()).isEqualTo(400);
         }
     }

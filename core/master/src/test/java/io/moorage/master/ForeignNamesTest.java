@@ -75,7 +75,7 @@ class ForeignNamesTest {
     void shouldRefuseAnyOtherName(String host) throws IOException {
         assertThat(ask(master, "GET /moorage/v1/state", "host: " + host))
                 .startsWith("HTTP/1.1 421")
-                .contains("'%s' is not what this master is called".formatted(host), "127.0.0.1:" + master.port());
+                .contains("'%s' is not a known hostname of this master".formatted(host), "127.0.0.1:" + master.port());
     }
 
     @ParameterizedTest
@@ -129,7 +129,7 @@ class ForeignNamesTest {
     void shouldRefuseWhatIsNoName(String name) {
         assertThatThrownBy(() -> HttpConfig.on("127.0.0.1", 0).called(Set.of(name)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("'%s' is no name of a host".formatted(name));
+                .hasMessageContaining("'%s' is not a valid hostname".formatted(name));
     }
 
     /** The head of the answer and what came with it; a client of the JDK does not let one say what the host is. */

@@ -56,7 +56,7 @@ class GridTest {
 
             // then
             assertThat(master.json("/moorage/v1/grid").getString("reason"))
-                    .contains("No port from 65535 on is free for the grid");
+                    .contains("Cannot find a free port at or above 65535 for the grid");
             assertThat(master.get("/moorage/v1/ready").statusCode()).isEqualTo(200);
             assertThat(master.get("/metrics").body()).contains("moorage_grid_running 0");
             taken.close();

@@ -56,16 +56,16 @@ class HostileZipTest {
         "blocks-in-describe, UNRESPONSIVE, has not returned within",
         "blocks-in-create, UNRESPONSIVE, has not returned within",
         "blocks-in-on, UNRESPONSIVE, has not returned within",
-        "floods-calls, RUNNING, 'has 10001 calls, at most 10000'",
-        "floods-puts, RUNNING, 'at most 3145728 are allowed'",
-        "has-keys-without-end, RUNNING, A key has 1 to 512 characters",
+        "floods-calls, RUNNING, 'has 10001 calls (limit 10000)'",
+        "floods-puts, RUNNING, 'bytes (limit 3145728)'",
+        "has-keys-without-end, RUNNING, A key must have 1 to 512 characters",
         "calls-itself, RUNNING, StackOverflowError",
         "takes-all-memory, RUNNING, OutOfMemoryError",
         "ends-itself, RUNNING, ThreadDeath",
         "floods-declines, RUNNING, ''",
-        "floods-timers, RESTARTING, It did not keep up",
+        "floods-timers, RESTARTING, The plugin did not keep up",
         "spins-timers, RUNNING, ''",
-        "talks-nonsense, RESTARTING, It did not keep up",
+        "talks-nonsense, RESTARTING, The plugin did not keep up",
     })
     void shouldContainWhatAPluginDoes(String mode, String state, String reason) throws IOException {
         // given
@@ -108,14 +108,14 @@ class HostileZipTest {
         try (var master = RunningMaster.start(data, Map.of("calm", calm));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
-            refused(master, "newer.zip", "requires version 9.0.0 of the scheduler SPI, this master has 0.1.0");
-            refused(master, "odd.zip", "'soon', is no version");
-            refused(master, "two.zip", "has 2 extensions of SchedulerFactory");
+            refused(master, "newer.zip", "requires version 9.0.0 of the scheduler SPI, but this master has 0.1.0");
+            refused(master, "odd.zip", "'soon' is not a valid version");
+            refused(master, "two.zip", "has 2 instantiable extensions of SchedulerFactory");
             refused(master, "future.zip", "UnsupportedClassVersionError");
-            refused(master, "leaving.zip", "'../../escaped.txt', which would leave its folder");
-            refused(master, "bad-id.zip", "plugin.id cannot be used");
-            refused(master, "nameless.zip", "no plugin.properties at its top");
-            refused(master, "bomb.zip", "unpacks to more than the 536870912 bytes");
+            refused(master, "leaving.zip", "'../../escaped.txt' points outside the target directory");
+            refused(master, "bad-id.zip", "plugin.id is invalid");
+            refused(master, "nameless.zip", "no plugin.properties at its root");
+            refused(master, "bomb.zip", "unpacks to more than the limit of 536870912 bytes");
             assertThat(agent).isNotNull();
             goesOn(master);
         }

@@ -90,7 +90,7 @@ class MaintenanceRoutesTest {
             assertThat(agent.await(ToAgent.Drain.class).config()).isPresent();
             assertThat(agent.await(ToAgent.Refused.class).fatal()).isFalse();
             assertThat(master.json("/moorage/v1/agents/" + id).getString("whyNotOffered"))
-                    .contains("was taken down with its machine");
+                    .contains("is down for maintenance. Run 'moor maintenance up");
         }
 
         // when
@@ -164,19 +164,19 @@ class MaintenanceRoutesTest {
         // given
         try (var master = RunningMaster.start(data, Map.of())) {
             // when, then
-            refused(put(master, "{\"windows\": 1}"), "'windows' is a list of objects.");
-            refused(put(master, WINDOW.formatted("")), "A machine has a hostname, an ip or both");
-            refused(put(master, WINDOW.formatted("h\"}, {\"hostname\": \"H")), "is named more than once");
-            refused(put(master, WINDOW.replace("+01:00", "")), "'start' is a time such as");
-            refused(put(master, WINDOW.replace("90", "-90")), "A duration is not negative");
-            refused(put(master, WINDOW.replace("90", "\"1h\"")), "'durationSeconds' is to be a number of seconds.");
-            refused(put(master, WINDOW.replace("hostname", "host")), "The field 'host' is not known");
-            refused(put(master, WINDOW.replace("{\"hostname\": \"%s\"}", "")), "A window names at least one machine");
-            refused(put(master, WINDOW.replace("hostname", "ip")), "is no ip address");
-            refused(post(master, "/down", "{\"machines\": []}"), "'machines' names no machine.");
+            refused(put(master, "{\"windows\": 1}"), "'windows' must be a list of objects.");
+            refused(put(master, WINDOW.formatted("")), "A machine must have a hostname, an IP address or both");
+            refused(put(master, WINDOW.formatted("h\"}, {\"hostname\": \"H")), "is listed more than once");
+            refused(put(master, WINDOW.replace("+01:00", "")), "'start' must be a timestamp such as");
+            refused(put(master, WINDOW.replace("90", "-90")), "The duration must not be negative");
+            refused(put(master, WINDOW.replace("90", "\"1h\"")), "'durationSeconds' must be a number of seconds.");
+            refused(put(master, WINDOW.replace("hostname", "host")), "Unknown field 'host'");
+            refused(put(master, WINDOW.replace("{\"hostname\": \"%s\"}", "")), "A maintenance window must list at least one machine");
+            refused(put(master, WINDOW.replace("hostname", "ip")), "is not an IP address");
+            refused(post(master, "/down", "{\"machines\": []}"), "'machines' must list at least one machine.");
             refused(
                     post(master, "/down", "{\"machines\": [{\"hostname\": \"h\"}]}"),
-                    "no maintenance of it is planned");
+                    "not scheduled for maintenance");
             refused(post(master, "/up", "{\"machines\": [{\"hostname\": \"h\"}]}"), "it is not down");
             assertThat(master.json(MAINTENANCE + "/status")
                             .getJsonArray("machines")

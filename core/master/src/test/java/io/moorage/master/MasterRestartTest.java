@@ -111,7 +111,7 @@ class MasterRestartTest {
                         && master.json("/moorage/v1/ready")
                                 .getJsonArray("missing")
                                 .getList()
-                                .equals(List.of("an agent: none is registered"));
+                                .equals(List.of("no agent is registered"));
             });
             var agent = FakeAgent.registered(master.port(), "host-1", Resources.of(1, 128, 10));
 

@@ -175,7 +175,7 @@ class MesosEndpointsTest {
         said(
                 master.get("/tasks?limit=many"),
                 400,
-                "Failed to parse query parameter 'limit': it is to be a number from 0 to 999999999");
+                "Failed to parse query parameter 'limit': expected a number from 0 to 999999999");
         assertThat(ids("slaves", master.get("/slaves?slave_id=nope").body())).isEmpty();
         assertThat(ids("slaves", master.get("/slaves").body()))
                 .containsExactly(agent.agentId.orElseThrow().value());
@@ -272,12 +272,12 @@ class MesosEndpointsTest {
         // then
         said(wrapped, 200, "show({\"version\":\"1.12.0\"})");
         assertThat(wrapped.headers().firstValue("content-type")).hasValue("text/javascript");
-        said(master.get("/version?jsonp=alert(1)"), 400, "'jsonp' is to be the name of a function");
+        said(master.get("/version?jsonp=alert(1)"), 400, "'jsonp' must be a function name");
         said(
                 master.send(
                         HttpRequest.newBuilder(master.uri("/state?jsonp=show")).header("sec-fetch-site", "cross-site")),
                 403,
-                "A page of another site may not read this");
+                "Cross-origin reads are not allowed");
     }
 
     @Test

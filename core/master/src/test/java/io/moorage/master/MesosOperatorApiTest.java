@@ -172,7 +172,7 @@ class MesosOperatorApiTest {
         // Ours has asked the framework to leave by then, Mesos does with the next allocation.
         assertThat(call("{\"type\":\"GET_MAINTENANCE_STATUS\"}").body().replaceAll(",\"statuses\":\\[[^]]*]", ""))
                 .isEqualTo(recorded("39-get_maintenance_status-scheduled"));
-        refused(call("START_MAINTENANCE", "{\"machines\":[{\"hostname\":\"other\"}]}"), 400, "no maintenance of it");
+        refused(call("START_MAINTENANCE", "{\"machines\":[{\"hostname\":\"other\"}]}"), 400, "not scheduled for maintenance");
         refused(call("STOP_MAINTENANCE", "{\"machines\":[{\"hostname\":\"localhost\"}]}"), 400, "it is not down");
 
         // when
@@ -199,7 +199,7 @@ class MesosOperatorApiTest {
                         "DRAIN_AGENT",
                         "{\"agent_id\":{\"value\":\"%s\"},\"max_grace_period\":{\"seconds\":-3}}".formatted(id())),
                 400,
-                "A grace period lies between 0 s and 365 days");
+                "The grace period must be between 0 s and 365 days");
 
         // when
         said(call("RESERVE_RESOURCES", reserved.formatted(id(), 1)), 202, "");
@@ -218,7 +218,7 @@ class MesosOperatorApiTest {
                         "{\"agent_id\":{\"value\":\"%s\"},\"resources\":[{\"name\":\"cpus\",\"type\":\"SCALAR\",\"scalar\":{\"value\":1}}]}"
                                 .formatted(id())),
                 400,
-                "Cannot reserve 'cpus:1': its last reservation is not a dynamic one");
+                "Cannot reserve 'cpus:1': its last reservation is not dynamic");
         try (var lines = Files.lines(data.resolve("audit.log"))) {
             var written = lines.map(JsonObject::new)
                     .filter(line -> line.encode().contains("opres"))
@@ -241,9 +241,9 @@ class MesosOperatorApiTest {
         var bar = reserved(plain, "up", "up/bar");
 
         // when, then
-        refused(call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)), 409, "Cannot reserve: it takes");
+        refused(call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)), 409, "Cannot reserve: the operation requires");
         said(call("RESERVE_RESOURCES", reserve.formatted(id(), plain, foo)), 202, "");
-        refused(call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)), 409, "Cannot reserve: it takes");
+        refused(call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)), 409, "Cannot reserve: the operation requires");
         refused(
                 call("RESERVE_RESOURCES", reserve.formatted(id(), bar.replace(":1}", ":2}"), foo)),
                 400,

@@ -204,7 +204,7 @@ class OperatorStreamTest {
             assertThat(readThrough(refused.getFirst(), "operators."))
                     .contains("Service Unavailable")
                     .contains("retry-after: 1")
-                    .contains("at most 1000 streams");
+                    .contains("Too many operator streams (limit 1000)");
         } finally {
             for (var socket : open) {
                 socket.close();

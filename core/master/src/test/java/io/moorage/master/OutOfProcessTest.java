@@ -97,8 +97,8 @@ class OutOfProcessTest {
             // then
             Eventually.so(
                     "it is told",
-                    () -> master.plugin("keeping").getString("reason").contains("is gone")
-                            || master.plugin("keeping").getString("reason").contains("exit status 137"));
+                    () -> master.plugin("keeping").getString("reason").contains("disconnected")
+                            || master.plugin("keeping").getString("reason").contains("exited with status 137"));
             assertThat(master.get("/good?class=io.moorage.api.TaskId").statusCode())
                     .isEqualTo(200);
             awaitAnswer(master, "/keeping", "1.0.0 has [a]");

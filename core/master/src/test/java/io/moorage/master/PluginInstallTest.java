@@ -166,7 +166,7 @@ class PluginInstallTest {
             assertThat(refused.statusCode()).as(refused.body()).isEqualTo(409);
             assertThat(refused.body())
                     .contains(how.startsWith("throws") ? "on purpose" : "has not returned within")
-                    .contains("What ran before runs on.");
+                    .contains("The previous version is still running.");
             Eventually.so(
                     "the old one answers", () -> master.get("/keeping").body().equals("1.0.0 has [a]"));
             Files.delete(data.resolve("plugins/keeping-2.zip"));
@@ -299,7 +299,7 @@ class PluginInstallTest {
                 .withPlugins(new MasterConfig.Plugins(List.of(bundled), Map.of(), Map.of(), Set.of()));
         try (var master = RunningMaster.start(config)) {
             master.get("/keeping?put=a");
-            assertThat(remove(master, "keeping").body()).contains("it comes with Moorage");
+            assertThat(remove(master, "keeping").body()).contains("it is bundled with Moorage");
 
             // when
             install(master, zip("mine.zip", "2.0.0"));

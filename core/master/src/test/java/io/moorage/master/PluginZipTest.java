@@ -75,7 +75,7 @@ class PluginZipTest {
             }
             assertThat(master.plugin("hostile").getString("reason")).contains("StackOverflowError");
             var list = master.get("/moorage/v1/plugins").body();
-            assertThat(list).contains("escaped.txt").contains("no readable zip");
+            assertThat(list).contains("escaped.txt").contains("not a readable zip");
             assertThat(data.getParent().resolve("escaped.txt")).doesNotExist();
             assertThat(data.resolve("escaped.txt")).doesNotExist();
         }
@@ -101,7 +101,7 @@ class PluginZipTest {
                         () -> from(master, file).getString("state").equals("FAILED"));
             }
             assertThat(from(master, "a.zip").getString("reason"))
-                    .contains("0 extensions of SchedulerFactory that can be made");
+                    .contains("0 instantiable extensions of SchedulerFactory");
             assertThat(from(master, "b.zip").getString("reason")).contains("StackOverflowError: on purpose");
             assertThat(from(master, "c.zip").getString("reason")).contains("OutOfMemoryError: on purpose");
 
@@ -112,7 +112,7 @@ class PluginZipTest {
                         () -> master.plugin(id).getInteger("errors") > 0);
                 var answer = master.get("/" + id);
                 assertThat(answer.statusCode()).isEqualTo(500);
-                assertThat(answer.body()).contains("Plugin '%s' failed on this request.".formatted(id));
+                assertThat(answer.body()).contains("Plugin '%s' failed to handle this request.".formatted(id));
                 assertThat(master.plugin(id).getString("state")).isEqualTo("RUNNING");
             }
             assertThat(master.get("/good?class=io.moorage.api.TaskId").statusCode())

@@ -122,27 +122,27 @@ class RoleRoutesTest {
             refused(
                     put(master, QUOTA + "/eng", "{\"guarantees\": {\"cpus\": 3}}"),
                     409,
-                    "Cannot guarantee 3 of 'cpus' in all: the agents that are here have 0.");
+                    "Cannot guarantee a total of 3 of 'cpus': the registered agents have only 0.");
             refused(
                     put(master, QUOTA + "/eng", "{\"guarantees\": {\"cpus\": 3}, \"limits\": {\"cpus\": 2}}"),
                     400,
                     "A quota guarantees 3 of 'cpus' and limits it to 2.");
-            refused(put(master, QUOTA + "/eng", "{}"), 400, "names neither 'guarantees' nor 'limits'");
-            refused(put(master, QUOTA + "/eng", "{\"limit\": {}}"), 400, "The body's field 'limit' is not known");
-            refused(put(master, QUOTA + "/eng", "{\"limits\": {\"cpus\": \"3\"}}"), 400, "'cpus' is to be a number.");
-            refused(put(master, QUOTA + "/eng", "{\"limits\": 3}"), 400, "'limits' is an object");
-            refused(put(master, QUOTA + "/eng", "{\"limits\": {\"cpus\": -1}}"), 400, "lies between 0 and");
+            refused(put(master, QUOTA + "/eng", "{}"), 400, "must contain 'guarantees' or 'limits'");
+            refused(put(master, QUOTA + "/eng", "{\"limit\": {}}"), 400, "Unknown field 'limit' in the request body");
+            refused(put(master, QUOTA + "/eng", "{\"limits\": {\"cpus\": \"3\"}}"), 400, "'cpus' must be a number.");
+            refused(put(master, QUOTA + "/eng", "{\"limits\": 3}"), 400, "'limits' must be an object");
+            refused(put(master, QUOTA + "/eng", "{\"limits\": {\"cpus\": -1}}"), 400, "must be between 0 and");
             refused(
                     put(master, QUOTA + "/eng", "{\"limits\": {}, \"force\": 1, \"guarantees\": {\"cpus\": 1}}"),
                     400,
-                    "'force' is true or false.");
+                    "'force' must be true or false.");
             refused(put(master, QUOTA + "/*", "{\"limits\": {\"cpus\": 1}}"), 400, "Cannot set the quota of role '*'");
-            refused(put(master, QUOTA + "/a//b", "{\"limits\": {\"cpus\": 1}}"), 400, "Role 'a//b' is not legal");
-            refused(put(master, WEIGHTS + "/eng", "{\"weight\": 0}"), 400, "a weight lies between");
-            refused(put(master, WEIGHTS + "/eng", "{}"), 400, "'weight' is to be a number.");
-            refused(put(master, PRIORITIES + "/eng", "{\"priority\": 0.5}"), 400, "a whole number");
-            refused(put(master, PRIORITIES + "/eng", "{\"priority\": 1001}"), 400, "lies between -1000 and 1000");
-            refused(put(master, WEIGHTS + "/eng", "no"), 400, "The body is no JSON object.");
+            refused(put(master, QUOTA + "/a//b", "{\"limits\": {\"cpus\": 1}}"), 400, "Role 'a//b' is invalid");
+            refused(put(master, WEIGHTS + "/eng", "{\"weight\": 0}"), 400, "the weight must be between");
+            refused(put(master, WEIGHTS + "/eng", "{}"), 400, "'weight' must be a number.");
+            refused(put(master, PRIORITIES + "/eng", "{\"priority\": 0.5}"), 400, "must be an integer");
+            refused(put(master, PRIORITIES + "/eng", "{\"priority\": 1001}"), 400, "must be between -1000 and 1000");
+            refused(put(master, WEIGHTS + "/eng", "no"), 400, "The request body must be a JSON object.");
             assertThat(master.json(QUOTA).getJsonArray("quotas")).isEmpty();
             assertThat(master.json(WEIGHTS).getJsonArray("weights")).isEmpty();
         }

@@ -212,7 +212,7 @@ class SchedulerApiTest {
             var offer = framework.awaitOffer();
 
             // when, then
-            assertThat(error(framework, launch(id, offer, "t1", 100))).contains("the offer has only");
+            assertThat(error(framework, launch(id, offer, "t1", 100))).contains("but the offer has");
             assertThat(error(framework, launch(id, framework.awaitOffer(), "a/b", 1)))
                     .isEqualTo("'a/b' contains invalid characters");
             var unserved = launch(id, framework.awaitOffer(), "t3", 1)

@@ -131,7 +131,7 @@ class SchedulerHostTest {
             // when
             Eventually.so(
                     "it waits",
-                    () -> master.plugin("keeping").getString("reason").contains("No process has hosted it since"));
+                    () -> master.plugin("keeping").getString("reason").contains("No process has hosted the plugin since"));
 
             // then
             assertThat(master.get("/keeping").statusCode()).isEqualTo(503);
@@ -202,7 +202,7 @@ class SchedulerHostTest {
             // then
             assertThat(host.ended.get(20, TimeUnit.SECONDS))
                     .contains(
-                            "Plugin 'good' already runs in the master's process; 'moor plugin restart good --out-of-process' moves it.");
+                            "Plugin 'good' is already running in the master's process. Move it out with 'moor plugin restart good --out-of-process'.");
             assertThat(master.get("/good").body()).isEqualTo("\"here\"");
         }
     }
@@ -217,12 +217,12 @@ class SchedulerHostTest {
             host.await(ToHost.Welcome.class);
 
             // then
-            assertThat(host.awaitClose()).contains("'moor plugin list' says why");
-            assertThat(master.plugin("mine").getString("reason")).contains("plugin 'first' has '/taken'");
+            assertThat(host.awaitClose()).contains("Run 'moor plugin list' for the reason");
+            assertThat(master.plugin("mine").getString("reason")).contains("plugin 'first' already serves '/taken'");
             try (var same = FakeHost.hosting(master.port(), "mine", mine, "p1")) {
                 var refused = same.await(ToHost.Refused.class);
                 assertThat(refused.permanent()).isTrue();
-                assertThat(refused.sentence()).contains("plugin 'first' has '/taken'");
+                assertThat(refused.sentence()).contains("plugin 'first' already serves '/taken'");
             }
             try (var mended = FakeHost.hosting(master.port(), "mine", new TestFramework("mine", "/mine"), "p2")) {
                 mended.await(ToHost.Create.class);
@@ -243,14 +243,14 @@ class SchedulerHostTest {
                 // then
                 var refused = second.await(ToHost.Refused.class);
                 assertThat(refused.permanent()).isFalse();
-                assertThat(refused.sentence()).contains("hosts plugin 'x' already");
+                assertThat(refused.sentence()).contains("is already hosting plugin 'x'");
             }
 
             // when
             try (var again = FakeHost.hosting(master.port(), "x", answering("x"), "p1")) {
                 // then
                 again.await(ToHost.Create.class);
-                assertThat(first.awaitClose()).contains("has dialled again");
+                assertThat(first.awaitClose()).contains("has reconnected");
                 Eventually.so("it answers", () -> master.get("/x").statusCode() == 200);
             }
         }
@@ -311,7 +311,7 @@ class SchedulerHostTest {
             // then
             assertThat(master.plugin("hangs").getString("state")).isIn("UNRESPONSIVE", "RESTARTING");
             assertThat(master.get("/other").statusCode()).isEqualTo(200);
-            assertThat(host.awaitClose()).contains("has not returned within");
+            assertThat(host.awaitClose()).contains("timed out after");
             try (var next = FakeHost.hosting(master.port(), "hangs", answering("hangs"), "p2")) {
                 next.await(ToHost.Create.class);
                 Eventually.so("it answers", () -> master.get("/hangs").statusCode() == 200);
@@ -351,12 +351,12 @@ class SchedulerHostTest {
             try (var host = FakeHost.silent(master.port())) {
                 host.say(FakeHost.hello(HostProtocol.VERSION + 1, "mad", framework, "p"));
                 var refused = host.await(ToHost.Refused.class);
-                assertThat(refused.sentence()).contains("speaks version 1", "the host speaks 2");
+                assertThat(refused.sentence()).contains("protocol version 1", "the host uses version 2");
                 assertThat(refused.permanent()).isTrue();
             }
             try (var host = FakeHost.silent(master.port())) {
                 host.sayText("hello");
-                assertThat(host.awaitClose()).contains("binary messages only");
+                assertThat(host.awaitClose()).contains("must only send binary messages");
             }
             assertThat(master.json("/moorage/v1/plugins").encode()).doesNotContain("\"mad\"");
             assertThat(master.get("/other").statusCode()).isEqualTo(200);
@@ -376,7 +376,7 @@ class SchedulerHostTest {
                 host.say(bad);
 
                 // then
-                assertThat(host.awaitClose()).containsAnyOf("says only what it was asked", "to what it was not asked");
+                assertThat(host.awaitClose()).containsAnyOf("sent an unsolicited message", "sent unexpected response");
             }
             // when: another call was asked, or an answer is no answer
             for (var answer : new FromHost[] {
@@ -391,7 +391,7 @@ class SchedulerHostTest {
                     host.say(answer);
 
                     // then
-                    assertThat(host.awaitClose()).contains("to what it was not asked");
+                    assertThat(host.awaitClose()).contains("sent unexpected response");
                     assertThat(asked.join().statusCode()).isIn(500, 503);
                 }
             }

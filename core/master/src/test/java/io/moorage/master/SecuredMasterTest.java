@@ -136,7 +136,7 @@ class SecuredMasterTest {
 
         // then
         assertThat(message(late)).contains("expired at");
-        assertThat(message(other)).contains("not of this cluster");
+        assertThat(message(other)).contains("not issued by this cluster");
         assertThat(malformed.statusCode()).isEqualTo(400);
         assertThat(keyless.statusCode()).isEqualTo(400);
     }
@@ -153,12 +153,12 @@ class SecuredMasterTest {
 
         // when / then
         assertThat(dial(Optional.of(agent))).isEmpty();
-        assertThat(dial(Optional.empty())).contains("No certificate was shown").contains("moor agent join TOKEN");
+        assertThat(dial(Optional.empty())).contains("No certificate was presented").contains("moor agent join TOKEN");
         assertThat(dial(Optional.of(issued(authority, PeerRole.AGENT, now.minus(Duration.ofDays(100))))))
                 .contains("expired at");
         assertThat(dial(Optional.of(issued(Authority.of(foreign), PeerRole.AGENT, now))))
                 .contains("from another cluster");
-        assertThat(dial(Optional.of(issued(authority, PeerRole.MASTER, now)))).contains("may not act as agent");
+        assertThat(dial(Optional.of(issued(authority, PeerRole.MASTER, now)))).contains("not allowed to act as agent");
     }
 
     @Test

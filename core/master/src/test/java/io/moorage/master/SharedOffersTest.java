@@ -74,7 +74,7 @@ class SharedOffersTest {
             var refused = eager.await(
                     SchedulerEvent.Update.class,
                     update -> update.status().reason().equals(Optional.of(StatusReason.INVALID_OFFERS)));
-            assertThat(refused.status().message()).contains("another framework that it was offered to was faster");
+            assertThat(refused.status().message()).contains("another framework accepted the same resources first");
             assertThat(agent.running).containsOnlyKeys("keen");
         }
     }

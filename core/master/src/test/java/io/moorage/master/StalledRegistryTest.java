@@ -64,7 +64,7 @@ class StalledRegistryTest {
         // then
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.headers().firstValue("retry-after")).isPresent();
-        assertThat(answer.body()).contains("unknown");
+        assertThat(answer.body()).contains("may or may not have taken effect");
         assertThat(master.get("/health").statusCode()).isEqualTo(200);
         agent.heard.clear();
         agent.await(ToAgent.Ping.class);
@@ -111,7 +111,7 @@ class StalledRegistryTest {
                 .DELETE());
         assertThat(refused.statusCode()).isEqualTo(503);
         assertThat(refused.headers().firstValue("retry-after")).isPresent();
-        assertThat(refused.body()).contains("The master has too much to do.");
+        assertThat(refused.body()).contains("The master is overloaded.");
         assertThat(agent.closed).isNotDone();
 
         // when

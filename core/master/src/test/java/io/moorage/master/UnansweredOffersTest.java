@@ -41,7 +41,7 @@ class UnansweredOffersTest {
                         "the list says so of " + id,
                         () -> master.plugin(id)
                                 .getString("reason")
-                                .contains("has not answered 1 offers within PT1S: they are refused for it"));
+                                .contains("left 1 of its offers unanswered for PT1S. The master declined on its behalf"));
                 assertThat(master.plugin(id).getString("state")).isEqualTo("RUNNING");
             }
         }

@@ -140,7 +140,7 @@ class LogScanTest {
         assertThatThrownBy(() -> LogScan.verify(segment.getParent(), -1))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(segment.toString())
-                .hasMessageContaining("Restore the registry's directory from a backup");
+                .hasMessageContaining("Restore the registry directory from a backup");
     }
 
     private List<Integer> cuts() {

@@ -62,8 +62,8 @@ class RaftRegistryFullDiskTest {
             assertThat(result).isInstanceOf(AppendResult.Unknown.class);
             RegistryFolder.await(() -> life.listener.failure().isPresent());
             assertThat(life.listener.failure().orElseThrow())
-                    .contains("could not be written")
-                    .contains("Check the disk's space");
+                    .contains("Cannot write the registry")
+                    .contains("Check disk space");
             assertThat(life.registry.holdsLease()).isFalse();
             assertThat(life.append(epoch, new byte[1])).isInstanceOf(AppendResult.NotLeader.class);
             RegistryFolder.copy(disk, copy);

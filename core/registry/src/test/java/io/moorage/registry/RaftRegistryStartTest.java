@@ -156,7 +156,7 @@ class RaftRegistryStartTest {
         // when, then
         assertRefused(RegistryFolder.alone(dir()))
                 .hasMessageContaining("snapshot.")
-                .hasMessageContaining("is damaged");
+                .hasMessageContaining("is corrupt");
     }
 
     @Test
@@ -263,7 +263,7 @@ class RaftRegistryStartTest {
 
             // when, then
             assertRefused(config)
-                    .hasMessageContaining("Port %d of '127.0.0.1' is taken".formatted(taken.getLocalPort()));
+                    .hasMessageContaining("Port %d of '127.0.0.1' is already in use".formatted(taken.getLocalPort()));
         }
     }
 
@@ -287,7 +287,7 @@ class RaftRegistryStartTest {
         try (var first = OneLife.leading(RegistryFolder.alone(dir()))) {
 
             // when, then
-            assertRefused(RegistryFolder.alone(dir())).hasMessageContaining("Another process uses this directory");
+            assertRefused(RegistryFolder.alone(dir())).hasMessageContaining("Another process is using this directory");
             first.append("still alive");
         }
     }
@@ -298,6 +298,6 @@ class RaftRegistryStartTest {
         Files.writeString(dir(), "a file");
 
         // when, then
-        assertRefused(RegistryFolder.alone(dir())).hasMessageContaining("The file system refused");
+        assertRefused(RegistryFolder.alone(dir())).hasMessageContaining("File system error");
     }
 }

@@ -46,7 +46,7 @@ class RegistryConfigTest {
         assertThatThrownBy(() -> new RegistryConfig(
                         DIR, "m1", "127.0.0.1", List.of(M1, M2), Optional.empty(), 1, 1, Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("needs the cluster id");
+                .hasMessageContaining("needs a configured cluster ID");
     }
 
     @Test
@@ -61,6 +61,6 @@ class RegistryConfigTest {
         assertThatThrownBy(
                         () -> RegistryConfig.alone(DIR, "m1", "127.0.0.1", 5052).snapshotAfter(0, 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("0 entries");
+                .hasMessageContaining("0 for entries");
     }
 }

@@ -45,7 +45,7 @@ class ClusterSecretTest {
         // when / then
         assertThatThrownBy(() -> ClusterSecret.create(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("is there already");
+                .hasMessageContaining("already exists");
         assertThat(Files.readString(file)).isEqualTo(before);
     }
 
@@ -77,7 +77,7 @@ class ClusterSecretTest {
                 new String[] {"", text.substring(0, 40), text.replace("-1 ", "-2 "), "moorage-cluster-secret-1 ?"}) {
             Files.writeString(file, damaged);
             assertThatThrownBy(() -> ClusterSecret.read(file))
-                    .hasMessageContaining("no cluster secret that this version knows")
+                    .hasMessageContaining("is not a valid cluster secret")
                     .hasNoCause();
         }
     }

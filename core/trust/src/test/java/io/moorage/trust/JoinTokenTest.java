@@ -49,10 +49,10 @@ class JoinTokenTest {
                 .contains("expired at 2026-12-01T00:01:00Z");
         assertThat(JoinToken.check(new TestCluster(dir, "two").secret, text, NOW)
                         .problem())
-                .contains("not of this cluster");
-        assertThat(JoinToken.check(cluster.secret, forged, NOW).problem()).contains("not of this cluster");
+                .contains("not issued by this cluster");
+        assertThat(JoinToken.check(cluster.secret, forged, NOW).problem()).contains("not issued by this cluster");
         assertThat(JoinToken.check(cluster.secret, text.substring(5), NOW).problem())
-                .contains("no token to join with");
+                .contains("join token is invalid or incomplete");
         assertThatThrownBy(() -> JoinToken.parse("x")).hasMessageContaining("moor cluster token");
     }
 }

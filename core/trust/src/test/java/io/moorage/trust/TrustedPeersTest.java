@@ -39,7 +39,7 @@ class TrustedPeersTest {
                 .isEqualTo(new Peer(PeerRole.MASTER, "m1"));
         assertThatThrownBy(() -> masters.verify(
                         cluster.identity(PeerRole.AGENT, "a1", now).certificate()))
-                .hasMessage("The certificate is that of agent 'a1', which may not act as master.");
+                .hasMessage("The certificate belongs to agent 'a1', which is not allowed to act as master.");
     }
 
     @Test
@@ -51,7 +51,7 @@ class TrustedPeersTest {
 
         // when / then
         assertThatThrownBy(() -> trusting(cluster, now, PeerRole.AGENT).verify())
-                .hasMessageContaining("No certificate was shown");
+                .hasMessageContaining("No certificate was presented");
         assertThatThrownBy(() -> trusting(other, now, PeerRole.AGENT).verify(agent))
                 .hasMessageContaining("from another cluster");
         assertThatThrownBy(() -> trusting(cluster, now.plus(Duration.ofDays(91)), PeerRole.AGENT)
@@ -60,10 +60,10 @@ class TrustedPeersTest {
                 .hasMessageContaining("moor agent join TOKEN");
         assertThatThrownBy(() -> trusting(cluster, now.minus(Duration.ofHours(1)), PeerRole.AGENT)
                         .verify(agent))
-                .hasMessageContaining("Set the clocks");
+                .hasMessageContaining("Synchronize the clocks");
         // The authority itself is nobody, though its certificate bears its own signature.
         assertThatThrownBy(() -> trusting(cluster, now, PeerRole.MASTER).verify(cluster.authority.certificate()))
-                .hasMessageContaining("names no role");
+                .hasMessageContaining("has no role");
     }
 
     /** Over real sockets, so that the JDK's TLS takes our keys, and a renewed certificate is shown without a restart. */

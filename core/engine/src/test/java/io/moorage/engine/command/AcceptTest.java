@@ -122,7 +122,7 @@ class AcceptTest {
         framework.accept(List.of(new OfferId("none")), Filters.NONE, task("t1"));
 
         // then
-        assertDropped("t1", "offer 'none' is not outstanding: this master has made no such offer");
+        assertDropped("t1", "offer 'none' is not outstanding: this master did not make the offer");
     }
 
     @Test
@@ -136,7 +136,7 @@ class AcceptTest {
 
         // then
         assertThat(other.statesOf("t1")).containsExactly(TaskState.TASK_DROPPED);
-        assertThat(other.statuses("t1").getFirst().message()).contains("it is not offered to you");
+        assertThat(other.statuses("t1").getFirst().message()).contains("it is not currently offered to this framework");
         assertThat(scene.state().live().offers().find(theirs.id())).isPresent();
     }
 
@@ -150,7 +150,7 @@ class AcceptTest {
         framework.accept(offer, task("t1"));
 
         // then
-        assertDropped("t1", "not outstanding: you have answered it");
+        assertDropped("t1", "not outstanding: it was already accepted or declined");
     }
 
     @Test
@@ -162,7 +162,7 @@ class AcceptTest {
         framework.accept(List.of(offer.id(), offer.id()), Filters.NONE, task("t1"));
 
         // then
-        assertDropped("t1", "is named twice");
+        assertDropped("t1", "is listed twice");
         assertThat(offer().id()).isNotEqualTo(offer.id());
     }
 
@@ -198,7 +198,7 @@ class AcceptTest {
         framework.accept(List.of(), Filters.NONE, task("t1"));
 
         // then
-        assertDropped("t1", "no offer is named");
+        assertDropped("t1", "no offer was specified");
     }
 
     @Test
@@ -211,7 +211,7 @@ class AcceptTest {
         framework.accept(offer, task("t1"));
 
         // then
-        assertDropped("t1", "not outstanding: nobody answered in time");
+        assertDropped("t1", "not outstanding: the offer timed out");
     }
 
     @Test
@@ -224,7 +224,7 @@ class AcceptTest {
         framework.accept(offer, task("t1"));
 
         // then
-        assertDropped("t1", "not outstanding: the agent is not connected any more");
+        assertDropped("t1", "not outstanding: the agent disconnected");
         assertThat(agent.heard(ToAgent.Launch.class)).isEmpty();
     }
 
@@ -242,22 +242,22 @@ class AcceptTest {
 
     static Stream<Arguments> wrongTasks() {
         return Stream.of(
-                wrong("names agent 'other'", NewTask.named("t1").on(new AgentId("other"))),
-                wrong("the offer has only", NewTask.named("t1").with(Resources.of(4.001, 128, 0))),
+                wrong("specifies agent 'other'", NewTask.named("t1").on(new AgentId("other"))),
+                wrong("but the offer has", NewTask.named("t1").with(Resources.of(4.001, 128, 0))),
                 wrong(
-                        "the offer has only",
+                        "but the offer has",
                         NewTask.named("t1").with(Resources.of(1, 128, 0).with("gpus", Scalar.of(1)))),
                 wrong(
-                        "the offer has only",
+                        "but the offer has",
                         NewTask.named("t1").with(Resources.NONE.with(Resources.PORTS, Ranges.of(80, 80)))),
                 wrong(
-                        "the offer has only",
+                        "but the offer has",
                         NewTask.named("t1").with(Resources.NONE.with(Resources.PORTS, Scalar.of(31000)))),
                 wrong(
-                        "gpus are whole ones",
+                        "gpus must be a whole number",
                         NewTask.named("t1").with(Resources.of(1, 128, 0).with("gpus", Scalar.of(0.5)))),
                 wrong(
-                        "the offer has only",
+                        "but the offer has",
                         NewTask.named("t1").with(Resources.of(1, 128, 0).reserve(Reservation.fixed(new Role("web"))))),
                 wrong(
                         "only a persistent volume can be shared",
@@ -266,7 +266,7 @@ class AcceptTest {
                                         "cpus",
                                         Scalar.of(1),
                                         new ResourceKind(List.of(), Optional.empty(), true, false))))),
-                wrong("asks for no resources", NewTask.named("t1").with(Resources.NONE)),
+                wrong("requests no resources", NewTask.named("t1").with(Resources.NONE)),
                 wrong("neither a command nor a container", NewTask.named("t1").running("")),
                 wrong("negative kill grace period", NewTask.named("t1").killGracePeriod(Duration.ofSeconds(-1))));
     }
@@ -280,7 +280,7 @@ class AcceptTest {
     void shouldAnswerAWrongTaskWithAnErrorAndDeclineTheOffer(String sentence, NewTask wrong) {
         // given
         var offer = offer();
-        boolean elsewhere = sentence.startsWith("names agent");
+        boolean elsewhere = sentence.startsWith("specifies agent");
         var task = elsewhere ? wrong.build() : wrong.on(offer).build();
 
         // when
@@ -308,7 +308,7 @@ class AcceptTest {
 
         // then
         assertThat(framework.statesOf("t1")).containsExactly(TaskState.TASK_RUNNING, TaskState.TASK_ERROR);
-        assertThat(framework.statuses("t1").get(1).message()).contains("Use a new id");
+        assertThat(framework.statuses("t1").get(1).message()).contains("Use a new ID");
     }
 
     @Test

@@ -70,7 +70,7 @@ class AgentAwayTest {
         assertThat(standing()).isEqualTo(Standing.ADMITTED);
         scene.advance(Duration.ofMillis(1));
         assertThat(standing()).isEqualTo(Standing.UNREACHABLE);
-        assertThat(framework.statuses("t1").getLast().message()).contains("not been heard of for 75 s");
+        assertThat(framework.statuses("t1").getLast().message()).contains("not responded for 75 s");
     }
 
     @Test

@@ -134,7 +134,7 @@ class ConvertResourcesTest {
         refused(
                 convert(new Reserve(Optional.of(RESERVED), ofDb)),
                 RefusalCode.CALLER_INVALID,
-                "Cannot reserve: it takes " + RESERVED);
+                "Cannot reserve: the operation requires " + RESERVED);
     }
 
     @Test
@@ -159,19 +159,19 @@ class ConvertResourcesTest {
                 NewTask.named("t1").on(offer).with(Resources.of(3.5, 64, 0)).build());
 
         // when, then
-        refused(convert(new Reserve(RESERVED)), RefusalCode.CALLER_STALE, "tasks hold it, and only");
+        refused(convert(new Reserve(RESERVED)), RefusalCode.CALLER_STALE, "in use by tasks, and only");
         assertThat(framework.heard(Rescind.class)).isEmpty();
         assertThat(agent.converted()).isEqualTo(Resources.NONE);
     }
 
     @Test
     void shouldRefuseWhatMakesNoSense() {
-        refused(convert(new Unreserve(RESERVED)), RefusalCode.CALLER_INVALID, "Cannot unreserve: it takes");
+        refused(convert(new Unreserve(RESERVED)), RefusalCode.CALLER_INVALID, "Cannot unreserve: the operation requires");
         refused(
                 convert(new Reserve(Resources.of(99, 0, 0).reserve(OF_WEB))),
                 RefusalCode.CALLER_INVALID,
-                "Cannot reserve: it takes cpus:99");
+                "Cannot reserve: the operation requires cpus:99");
         agent.closeLink();
-        refused(convert(new Reserve(RESERVED)), RefusalCode.CALLER_STALE, "it is away. Wait until it is back.");
+        refused(convert(new Reserve(RESERVED)), RefusalCode.CALLER_STALE, "the agent is disconnected. Retry after it reconnects.");
     }
 }

@@ -128,7 +128,7 @@ class DeactivateAgentTest {
         // then
         assertThat(scene.answers().getLast()).isInstanceOfSatisfying(Effect.Refuse.class, refusal -> {
             assertThat(refusal.code()).isEqualTo(RefusalCode.CALLER_NOT_FOUND);
-            assertThat(refusal.sentence()).startsWith("Cannot deactivate agent 'nobody': there is no such agent.");
+            assertThat(refusal.sentence()).startsWith("Cannot deactivate agent 'nobody': no such agent.");
         });
     }
 

@@ -76,7 +76,7 @@ class DrainAgentTest {
         assertThat(framework.offers()).isEmpty();
         assertThat(drained()).contains(DrainInfo.State.DRAINING);
         assertThat(scene.state().whyNotOffered(agent.id()))
-                .contains("Agent '%s' drains.".formatted(agent.id().value()));
+                .contains("Agent '%s' is draining.".formatted(agent.id().value()));
     }
 
     @Test
@@ -196,7 +196,7 @@ class DrainAgentTest {
         reactivate();
 
         // then
-        assertThat(refusal()).contains("it drains still. Wait until it is drained.");
+        assertThat(refusal()).contains("it is still draining. Wait for the drain to finish.");
 
         // when
         ends(task, TaskState.TASK_KILLED);

@@ -216,8 +216,7 @@ class FrameworkEndTest {
                 .contains(new Effect.Refuse(
                         new Ticket(3),
                         RefusalCode.CALLER_NOT_FOUND,
-                        "Cannot tear down framework 'none': no such framework is alive. List the frameworks to see"
-                                + " which are."));
+                        "Cannot tear down framework 'none': it does not exist or was already removed. List the frameworks to find a valid ID."));
     }
 
     @Test

@@ -109,7 +109,7 @@ class MaintenanceTest {
     void shouldTakeDownOnlyWhatIsPlannedAndBringUpOnlyWhatIsDown() {
         // when, then
         down(HOST1);
-        refused("Cannot take machine 'host1' down: no maintenance of it is planned.");
+        refused("Cannot take machine 'host1' down: it is not scheduled for maintenance.");
         schedule(HOST1, MachineId.named("host2"));
         up(HOST1);
         refused("Cannot bring machine 'host1' up: it is not down.");
@@ -118,7 +118,7 @@ class MaintenanceTest {
         down(HOST1);
         confirmed();
         schedule(MachineId.named("host2"));
-        refused("Cannot leave machine 'host1' out of the schedule: it is down.");
+        refused("Cannot remove machine 'host1' from the schedule: it is down.");
         assertThat(mode(HOST1)).isEqualTo(MachineMode.DOWN);
 
         // when
@@ -151,7 +151,7 @@ class MaintenanceTest {
         assertThat(scene.linked(agent.session())).isFalse();
         assertThat(scene.state().agents()).hasSize(1);
         assertThat(scene.state().whyNotOffered(agent.id()))
-                .hasValueSatisfying(why -> assertThat(why).contains("was taken down with its machine"));
+                .hasValueSatisfying(why -> assertThat(why).contains("is down for maintenance. Run 'moor maintenance up"));
 
         // when
         framework.call(new Reconcile(List.of(new TaskReference(new TaskId("t1"), Optional.of(agent.id())))));
@@ -186,7 +186,7 @@ class MaintenanceTest {
         // then
         assertThat(agent.heard(ToAgent.Refused.class))
                 .singleElement()
-                .satisfies(refused -> assertThat(refused.sentence()).contains("ends tasks that were told to be over"));
+                .satisfies(refused -> assertThat(refused.sentence()).contains("killed the tasks that were reported as terminated"));
         assertThat(standing()).isEqualTo(Standing.DOWN);
 
         // when

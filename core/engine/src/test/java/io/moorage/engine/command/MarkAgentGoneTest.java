@@ -83,7 +83,7 @@ class MarkAgentGoneTest {
                 .satisfies(gone -> assertThat(gone.sentence())
                         .contains(
                                 agent.id().value(),
-                                "was marked gone for ever, by an operator or",
+                                "was permanently marked gone, either by an operator or",
                                 "empty data directory"));
         assertThat(agent.heard(ToAgent.Registered.class)).isEmpty();
         assertThat(scene.state().agents()).isEmpty();

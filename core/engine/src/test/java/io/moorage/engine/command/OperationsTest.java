@@ -113,7 +113,7 @@ class OperationsTest {
                 new Reserve(
                         Optional.of(RESERVED),
                         RESERVED.unreserve().reserve(Reservation.dynamic(new Role("ops"), Optional.empty()))),
-                "Cannot reserve 'cpus(reservations: [(DYNAMIC,ops)]):1': the offer is for role 'web', and so must the reservation be.");
+                "Cannot reserve 'cpus(reservations: [(DYNAMIC,ops)]):1': the offer is for role 'web', so the reservation must be for the same role.");
         assertThat(agent.converted()).isEqualTo(RESERVED);
     }
 
@@ -264,14 +264,14 @@ class OperationsTest {
                         OperationState.OPERATION_FINISHED,
                         OperationState.OPERATION_ERROR);
         assertThat(framework.operationStatuses().getFirst().message())
-                .isEqualTo("Cannot reserve: it takes cpus:99, but there is only " + agent.resources() + ".");
+                .isEqualTo("Cannot reserve: the operation requires cpus:99, but " + agent.resources() + " is available.");
     }
 
     @Test
     void shouldRefuseToReserveForAnotherRole() {
         refused(
                 new Reserve(Resources.of(1, 0, 0).reserve(Reservation.dynamic(new Role("ops"), Optional.empty()))),
-                "Cannot reserve 'cpus(reservations: [(DYNAMIC,ops)]):1': the offer is for role 'web', and so must the reservation be.");
+                "Cannot reserve 'cpus(reservations: [(DYNAMIC,ops)]):1': the offer is for role 'web', so the reservation must be for the same role.");
     }
 
     @Test
@@ -285,7 +285,7 @@ class OperationsTest {
         framework.forgetHeard();
         refused(
                 new Create(all(volume("data", 40, WEB))),
-                "Cannot create 'disk(reservations: [(DYNAMIC,web)])[data:data]:40': a volume of that persistence id and role is there. Use a new id.");
+                "Cannot create 'disk(reservations: [(DYNAMIC,web)])[data:data]:40': a volume with that persistence id and role already exists. Use a new id.");
     }
 
     @Test

@@ -72,7 +72,7 @@ class OptimisticOffersTest {
         assertThat(sharer.heard(Rescind.class)).isEmpty();
         assertThat(holder.statesOf("slow")).containsExactly(TaskState.TASK_DROPPED);
         assertThat(holder.statuses("slow").getFirst().message())
-                .contains("'%s' is not outstanding: another framework that it was offered to was faster"
+                .contains("'%s' is not outstanding: another framework accepted the same resources first"
                         .formatted(whole.id().value()));
         assertThat(scene.state().agent(agent.id()).orElseThrow().used())
                 .isEqualTo(NewTask.named("fast").on(whole).build().resources());
@@ -98,9 +98,9 @@ class OptimisticOffersTest {
         sharer.accept(whole, NewTask.named("late").on(whole).build());
 
         // then
-        assertThat(holder.statuses("own").getFirst().message()).contains("you have answered it");
+        assertThat(holder.statuses("own").getFirst().message()).contains("it was already accepted or declined");
         assertThat(sharer.statuses("late").getFirst().message())
-                .contains("the framework whose turn it was does not want it");
+                .contains("the framework that had first choice declined the resources");
     }
 
     @Test

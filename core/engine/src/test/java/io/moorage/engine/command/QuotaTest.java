@@ -304,7 +304,7 @@ class QuotaTest {
         assertThat(refusal().code()).isEqualTo(RefusalCode.OPERATOR_OVERCOMMITTED);
         assertThat(refusal().sentence())
                 .isEqualTo(
-                        "Cannot guarantee 5 of 'cpus' in all: the agents that are here have 4. Lower a guarantee, add agents, or force it.");
+                        "Cannot guarantee a total of 5 of 'cpus': the registered agents have only 4. Lower a guarantee, add agents, or force the update.");
         assertThat(scene.state().decided().role(ENG).quota()).isEqualTo(Quota.NONE);
 
         // when
@@ -325,7 +325,7 @@ class QuotaTest {
         set("eng", guarantee(2));
 
         // then
-        assertThat(refusal().sentence()).contains("have 0, and 1 more are awaited");
+        assertThat(refusal().sentence()).contains("have only 0, with 1 more still to re-register");
     }
 
     @Test
@@ -339,7 +339,7 @@ class QuotaTest {
         set("eng", limit(1));
 
         // then
-        assertThat(refusal().sentence()).contains("Cannot limit role 'eng' to 1 of 'cpus': its tasks hold 4.");
+        assertThat(refusal().sentence()).contains("Cannot limit role 'eng' to 1 of 'cpus': its tasks already use 4.");
     }
 
     @Test
@@ -357,7 +357,7 @@ class QuotaTest {
         // then
         assertThat(refusal().code()).isEqualTo(RefusalCode.CALLER_INVALID);
         assertThat(refusal().sentence())
-                .contains("the roles below 'eng' would be guaranteed 5 of 'cpus' together, but 'eng' is guaranteed 4.");
+                .contains("the child roles of 'eng' would be guaranteed a total of 5 of 'cpus', but 'eng' is guaranteed 4.");
 
         // when
         set("eng/web", guarantee(2));
@@ -382,7 +382,7 @@ class QuotaTest {
             scene.submit(new SetWeights(TICKET, Map.of(ENG, weight)));
 
             // then
-            assertThat(refusal().sentence()).contains("a weight lies between");
+            assertThat(refusal().sentence()).contains("the weight must be between");
         }
         assertThat(scene.state().decided().roles()).isEmpty();
     }
@@ -411,7 +411,7 @@ class QuotaTest {
         set("eng", limit(1));
 
         // then
-        assertThat(refusal().sentence()).contains("Cannot decide on 1 roles: 20000 have a quota or a weight");
+        assertThat(refusal().sentence()).contains("Cannot configure more roles (1 requested): 20000 already have a quota or weight");
     }
 
     /** So that the log says who held what when. */
@@ -423,7 +423,7 @@ class QuotaTest {
         // then
         assertThat(scene.answers())
                 .contains(new Effect.Note(
-                        "An operator set the quota of role 'eng' to 'guarantee none; limit cpus:1'; it was 'none'."));
+                        "An operator set the quota of role 'eng' to 'guarantee none; limit cpus:1' (previously 'none')."));
     }
 
     /** A filter of what was cut keeps that away, not more. */

@@ -216,7 +216,7 @@ class RegisterAgentTest {
         agent.register();
 
         // then
-        assertRefused(agent, "belongs to cluster 'd', this master to cluster 'c'");
+        assertRefused(agent, "belongs to cluster 'd', but this master belongs to cluster 'c'");
     }
 
     @Test
@@ -230,7 +230,7 @@ class RegisterAgentTest {
         thief.register();
 
         // then
-        assertRefused(thief, "is not whom the certificate names, 'two'");
+        assertRefused(thief, "does not match certificate 'two'");
         assertThat(scene.linked(agent.session())).isTrue();
         assertThat(scene.linked(agent.register().session())).isTrue();
     }
@@ -248,7 +248,7 @@ class RegisterAgentTest {
 
         // then
         assertThat(scene.state().decided().agents().get(agent.id()).identity()).contains("one");
-        assertRefused(thief, "is not whom the certificate names, 'two'");
+        assertRefused(thief, "does not match certificate 'two'");
     }
 
     @Test

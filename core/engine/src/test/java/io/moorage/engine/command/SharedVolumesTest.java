@@ -103,7 +103,7 @@ class SharedVolumesTest {
         assertThat(one.operationStatuses())
                 .extracting(OperationStatus::message)
                 .containsExactly(
-                        "Cannot destroy 'disk(reservations: [(DYNAMIC,web)])[data:data]<SHARED>:60': tasks use it. Wait until they have ended.",
+                        "Cannot destroy 'disk(reservations: [(DYNAMIC,web)])[data:data]<SHARED>:60': the volume is in use by tasks. Wait for them to finish.",
                         "");
         assertThat(agent.converted()).isEqualTo(RESERVED);
     }
@@ -149,7 +149,7 @@ class SharedVolumesTest {
         refused(
                 other,
                 new Create(Resources.of(List.of(volume("more", 10, Optional.empty(), true)))),
-                "framework 'other' has not subscribed with the capability SHARED_RESOURCES");
+                "framework 'other' does not have the SHARED_RESOURCES capability");
     }
 
     @Test
@@ -169,7 +169,7 @@ class SharedVolumesTest {
         assertThat(one.operationStatuses())
                 .singleElement()
                 .satisfies(status ->
-                        assertThat(status.message()).contains("such a disk is taken whole. Make it of 500 MiB."));
+                        assertThat(status.message()).contains("the disk cannot be divided. Set the size to 500 MiB."));
         scene.advance(Filters.DEFAULT.refuse());
         var whole = Resources.of(List.of(volume("v", 500, Optional.of(mount), false)));
         one.convert(one.offerOf(big), new Create(whole));
@@ -194,7 +194,7 @@ class SharedVolumesTest {
         assertThat(one.operationStatuses())
                 .singleElement()
                 .satisfies(status ->
-                        assertThat(status.message()).contains("a disk of type BLOCK or RAW has no file system"));
+                        assertThat(status.message()).contains("a BLOCK or RAW disk has no file system"));
     }
 
     private void refused(FakeFramework framework, ResourceOperation operation, String sentence) {

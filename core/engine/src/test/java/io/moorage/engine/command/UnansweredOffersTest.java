@@ -58,7 +58,7 @@ class UnansweredOffersTest {
         // then
         assertThat(silent.offers()).isEmpty();
         assertThat(worker.offers()).hasSize(1);
-        assertThat(why(silent)).contains("all others are asked first");
+        assertThat(why(silent)).contains("other frameworks go first");
 
         // when: nobody else takes it
         worker.decline(worker.offerOf(agent), Duration.ofSeconds(5));

@@ -95,7 +95,7 @@ class UpdateFrameworkTest {
                 .filteredOn(Effect.Note.class::isInstance)
                 .singleElement()
                 .asString()
-                .contains("stays as it was");
+                .contains("was not updated");
     }
 
     @Test
@@ -114,7 +114,7 @@ class UpdateFrameworkTest {
                 .singleElement()
                 .extracting(SchedulerEvent.Error::message)
                 .asString()
-                .contains("the pattern '('");
+                .contains("the invalid pattern '('");
     }
 
     @Test

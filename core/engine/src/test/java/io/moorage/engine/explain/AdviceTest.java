@@ -119,7 +119,7 @@ class AdviceTest {
 
         // then
         assertThat(answer.sentence())
-                .contains("0.5 cpus", "60 MiB of memory", "1.5 cpus, 452 MiB of memory more are needed")
+                .contains("0.5 cpus", "60 MiB of memory", "short by 1.5 cpus, 452 MiB of memory")
                 .contains("task 'large' holds 3 cpus, 900 MiB of memory");
         assertThat(answer.advice())
                 .containsExactly(new Advice.FreeOnAgent(
@@ -145,7 +145,7 @@ class AdviceTest {
         var answer = refusal(framework, agent, Resources.of(1, 4096, 0));
 
         // then
-        assertThat(answer.sentence()).contains("1024 MiB of memory in all", "3072 MiB of memory more");
+        assertThat(answer.sentence()).contains("1024 MiB of memory in total", "short by 3072 MiB of memory");
         assertThat(answer.advice().getFirst()).isInstanceOf(Advice.AskForLess.class);
     }
 
@@ -161,7 +161,7 @@ class AdviceTest {
         var answer = refusal(framework, agent, Resources.NONE);
 
         // then
-        assertThat(answer.sentence()).contains("95 cpus more would be needed for the least that is to be offered");
+        assertThat(answer.sentence()).contains("short by 95 cpus for the minimum offer size");
         assertThat(answer.advice().getFirst()).isInstanceOf(Advice.AskForLess.class);
     }
 
@@ -196,7 +196,7 @@ class AdviceTest {
         var answer = refusal(framework, agent, Resources.of(3, 100, 0));
 
         // then
-        assertThat(answer.sentence()).contains("role 'eng' may hold 2 cpus");
+        assertThat(answer.sentence()).contains("role 'eng' is limited to 2 cpus");
         assertThat(answer.advice()).containsExactly(new Advice.RaiseLimit(role, "cpus", new Scalar(1_000)));
     }
 
@@ -239,7 +239,7 @@ class AdviceTest {
         // then
         assertThat(nobody.claimants()).isEmpty();
         assertThat(nobody.nobody().orElseThrow().sentence())
-                .startsWith("No framework is in role 'eng'")
+                .startsWith("No framework is subscribed to role 'eng'")
                 .contains("kept free");
         assertThat(nobody.nobody().orElseThrow().quotas()).hasSize(1);
         assertThat(below.claimants())

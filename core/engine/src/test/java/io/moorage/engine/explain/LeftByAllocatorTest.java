@@ -74,11 +74,11 @@ class LeftByAllocatorTest {
         // then
         assertThat(refusal.rule()).isEqualTo("left-by-allocator");
         assertThat(answer(refusal).sentence())
-                .startsWith("no rule keeps it from 4 cpus, 1024 MiB of disk, 1024 MiB of memory of agent '%s'"
+                .startsWith("the framework is eligible for 4 cpus, 1024 MiB of disk, 1024 MiB of memory on agent '%s'"
                         .formatted(agent.id().value()))
-                .contains("allocator 'elsewhere' decides, and left them at " + scene.now())
+                .contains("allocator 'elsewhere' chose not to offer these resources at " + scene.now())
                 .endsWith(
-                        "framework '%s' in role '*' was offered 4 cpus, 1024 MiB of disk, 1024 MiB of memory of agent '%s'"
+                        "framework '%s' in role '*' was offered 4 cpus, 1024 MiB of disk, 1024 MiB of memory on agent '%s'"
                                 .formatted(framework.id().value(), served.id().value()));
         assertThat(answer(refusal).advice()).isEmpty();
     }
@@ -96,7 +96,7 @@ class LeftByAllocatorTest {
 
         // then
         var offer = framework.offerOf(served);
-        assertThat(answer.sentence()).endsWith("It says: one at a time, and it has 1");
+        assertThat(answer.sentence()).endsWith("Allocator's reason: one at a time, and it has 1");
         assertThat(answer.advice()).containsExactly(new Advice.AnswerOffer(offer.id(), framework.id()));
 
         // when
@@ -119,7 +119,7 @@ class LeftByAllocatorTest {
 
         // then
         assertThat(refusal.rule()).isEqualTo("not-decided-yet");
-        assertThat(answer(refusal).sentence()).contains("4 cpus", "allocator 'other' is being asked");
+        assertThat(answer(refusal).sentence()).contains("4 cpus", "allocator 'other' has not decided yet");
         var by = scene.now().plusSeconds(1);
         assertThat(answer(refusal).advice()).containsExactly(new Advice.WaitForAllocator("other", by));
 
@@ -149,7 +149,7 @@ class LeftByAllocatorTest {
         var tooLittle = refusal(scene, web, agent);
         assertThat(tooLittle.rule()).isEqualTo("below-minimum");
         assertThat(answer(tooLittle).sentence())
-                .contains("24 MiB of memory free", "an offer is of", "task 't' holds 4 cpus");
+                .contains("24 MiB of memory free", "the minimum offer size is", "task 't' holds 4 cpus");
     }
 
     /** Its rules are written twice: those of a {@link PlanDraft} and those that explain. */
@@ -209,7 +209,7 @@ class LeftByAllocatorTest {
         if (rule.equals(LeftByAllocator.NAME)) {
             left++;
             assertThat(most.isEmpty()).as(answer.sentence()).isFalse();
-            assertThat(answer.sentence()).contains("keeps it from " + Amounts.text(most) + " of agent");
+            assertThat(answer.sentence()).contains("is eligible for " + Amounts.text(most) + " on agent");
         } else {
             rules.add(rule);
             assertThat(most.isEmpty()).as("%s: %s", rule, answer.sentence()).isTrue();

@@ -63,11 +63,11 @@ class RecentDecisionsTest {
                         Kind.RESCINDED,
                         Kind.SUPPRESSED);
         assertThat(lately.get(0).sentence())
-                .isEqualTo("1 of role '*' were made, the first of agent '%s'"
+                .isEqualTo("1 offer made to role '*', starting with agent '%s'"
                         .formatted(agent.id().value()));
-        assertThat(lately.get(1).sentence()).isEqualTo("1 were declined, to be kept away for 5000 ms");
-        assertThat(lately.get(4).sentence()).contains("1 tasks were refused: Cannot launch task 't'");
-        assertThat(lately.get(5).sentence()).contains("the agent is not connected any more");
+        assertThat(lately.get(1).sentence()).isEqualTo("1 offer declined, filtered for 5000 ms");
+        assertThat(lately.get(4).sentence()).contains("1 task rejected: Cannot launch task 't'");
+        assertThat(lately.get(5).sentence()).contains("the agent disconnected");
     }
 
     @Test
@@ -84,14 +84,14 @@ class RecentDecisionsTest {
                 NewTask.named("t").on(offer).build());
 
         // then
-        assertThat(filtered(one)).contains("when it accepted 1 offers at", "and left the rest");
+        assertThat(filtered(one)).contains("because it accepted 1 offer at", "and left these resources unused");
 
         // when
         scene.advance(Duration.ofSeconds(6));
         one.decline(one.offerOf(agent), Duration.ZERO);
 
         // then: for a moment all the same
-        assertThat(filtered(one)).contains("when it declined 1 offers at");
+        assertThat(filtered(one)).contains("because it declined 1 offer at");
     }
 
     private String filtered(FakeFramework framework) {

@@ -169,7 +169,7 @@ class OutsidePlansTest {
 
         // then
         assertThat(framework.offers()).hasSize(1);
-        assertThat(judged().getLast().failed()).contains("it has not answered within 1000 ms");
+        assertThat(judged().getLast().failed()).contains("no response within 1000 ms");
 
         // when
         answer(late, List.of(all(agent, framework)));
@@ -253,6 +253,6 @@ class OutsidePlansTest {
         var refusal = explained.claimants().getFirst().refusals().getFirst();
         assertThat(refusal.rule()).isEqualTo("left-by-allocator");
         assertThat(refusal.agents().examples().getFirst().sentence())
-                .contains(agent.id().value(), "allocator 'other' decides");
+                .contains(agent.id().value(), "allocator 'other' chose not to offer");
     }
 }

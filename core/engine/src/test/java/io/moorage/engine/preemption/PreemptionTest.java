@@ -134,7 +134,7 @@ class PreemptionTest {
         assertThat(killed()).hasSize(2);
         assertThat(note()).hasValueSatisfying(note -> {
             assertThat(note.preempted()).isEqualTo(2);
-            assertThat(note.sentence()).isEqualTo("2 tasks of roles 'batch' are ended on 1 agents: 't3', 't4'");
+            assertThat(note.sentence()).isEqualTo("preempting 2 tasks of role 'batch' on 1 agent: 't3', 't4'");
         });
 
         // when
@@ -146,9 +146,9 @@ class PreemptionTest {
         assertThat(told.reason()).contains(StatusReason.CONTAINER_PREEMPTED);
         assertThat(told.message())
                 .isEqualTo(
-                        "Preempted for role 'prod' of priority 0, which lacks 2 cpus of its guarantee: role 'batch' has priority -10.");
+                        "Preempted for role 'prod' (priority 0), which is 2 cpus short of its guarantee; role 'batch' has priority -10.");
         assertThat(explained(batch, BATCH).lately())
-                .anyMatch(decision -> decision.sentence().startsWith("2 tasks are ended: Preempted for role 'prod'"));
+                .anyMatch(decision -> decision.sentence().startsWith("2 tasks preempted: Preempted for role 'prod'"));
 
         // and prod has what they held
         assertThat(cpus(prod.offers())).containsExactly(1.0, 1.0);
@@ -188,7 +188,7 @@ class PreemptionTest {
         assertThat(killed()).isEmpty();
         assertThat(note().orElseThrow().sentence())
                 .isEqualTo(
-                        "no task that is preemptible and of a priority below 0 runs on the 1 agents that its frameworks may be offered");
+                        "no preemptible task with a priority below 0 is running on the 1 agent eligible for the role's frameworks");
     }
 
     @Test
@@ -410,7 +410,7 @@ class PreemptionTest {
         // then
         for (var name : names) {
             assertThat(explained(many, new Role(name)).starved().orElseThrow().sentence())
-                    .startsWith("no task that is preemptible");
+                    .startsWith("no preemptible task");
         }
     }
 
@@ -426,6 +426,6 @@ class PreemptionTest {
 
         // then
         assertThat(killed()).isEmpty();
-        assertThat(note().orElseThrow().sentence()).isEqualTo("no agent may be offered to its frameworks");
+        assertThat(note().orElseThrow().sentence()).isEqualTo("no agent is eligible for the role's frameworks");
     }
 }

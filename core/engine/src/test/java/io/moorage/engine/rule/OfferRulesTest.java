@@ -73,7 +73,7 @@ class OfferRulesTest {
 
         // when, then
         assertThat(refusal(AllocationConfig.DEFAULT, framework(OfferConstraints.NONE), scarce))
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith("gpus: It has 2.0 GPUs"));
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith("gpus: The agent has GPUs (2.0)"));
         assertThat(refusal(
                         AllocationConfig.DEFAULT,
                         framework(OfferConstraints.NONE, FrameworkCapability.GPU_RESOURCES),
@@ -91,7 +91,7 @@ class OfferRulesTest {
         // when, then
         assertThat(refusal(IN_EUROPE, framework(OfferConstraints.NONE), far))
                 .hasValueSatisfying(reason ->
-                        assertThat(reason).startsWith("region: It is in us/a, the masters are in region 'eu'"));
+                        assertThat(reason).startsWith("region: The agent is in us/a and the masters are in region 'eu'"));
         assertThat(refusal(IN_EUROPE, framework(OfferConstraints.NONE, FrameworkCapability.REGION_AWARE), far))
                 .isEmpty();
         assertThat(refusal(IN_EUROPE, framework(OfferConstraints.NONE), agent(Optional.empty(), 0)))
@@ -160,8 +160,7 @@ class OfferRulesTest {
         // then
         assertThat(refusal(AllocationConfig.DEFAULT, both, agent(Optional.empty(), 0)))
                 .contains(
-                        "offer constraints: The framework wants offers only of agents with attribute 'rack' equals 'r1'"
-                                + " and attribute 'absent' exists, but its attribute 'absent' is not set.");
+                        "offer constraints: The framework only accepts offers from agents with attribute 'rack' equals 'r1' and attribute 'absent' exists, but this agent's attribute 'absent' is not set.");
         assertThat(refusal(AllocationConfig.DEFAULT, either, agent(Optional.empty(), 0)))
                 .isEmpty();
     }
@@ -193,6 +192,6 @@ class OfferRulesTest {
                 .hasMessageContaining("at most 1024");
         assertThatThrownBy(() -> new Group(List.of())).hasMessageContaining("at least one");
         assertThatThrownBy(() -> framework(OfferConstraints.NONE).with(Map.of(Role.DEFAULT, OfferTerms.NONE)))
-                .hasMessageContaining("only in");
+                .hasMessageContaining("subscribes only to");
     }
 }

@@ -32,7 +32,7 @@ class CommandFramingTest {
             assertThatThrownBy(() -> CommandFraming.split(cut))
                     .as("%d bytes", length)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("cut short");
+                    .hasMessageContaining("truncated");
         }
     }
 
@@ -42,7 +42,7 @@ class CommandFramingTest {
 
         assertThatThrownBy(() -> CommandFraming.split(longer))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("1 bytes too many");
+                .hasMessageContaining("trailing data (length 1)");
     }
 
     @ParameterizedTest
@@ -56,7 +56,7 @@ class CommandFramingTest {
         assertThatThrownBy(() -> CommandFraming.split(newer))
                 .isInstanceOf(IOException.class)
                 .hasMessage(
-                        "A command of the registry has version %d, this software reads up to 1. Start the newer version again."
+                        "A registry command has version %d, but this release supports up to version 1. Run the newer release."
                                 .formatted(version));
     }
 }

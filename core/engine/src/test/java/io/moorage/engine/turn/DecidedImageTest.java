@@ -125,10 +125,10 @@ class DecidedImageTest {
 
         // when, then
         assertThatThrownBy(() -> image.apply(7, EPOCH, new byte[] {2}))
-                .hasMessageContaining("Command 7 of the registry cannot be read")
-                .hasMessageContaining("Start the newer version again.");
+                .hasMessageContaining("Cannot read registry command 7")
+                .hasMessageContaining("Run the newer release.");
         assertThatThrownBy(() -> image.apply(8, EPOCH, CommandFraming.join(List.of(new byte[] {1, 2, 3}))))
-                .hasMessageContaining("Command 8 of the registry cannot be read");
+                .hasMessageContaining("Cannot read registry command 8");
         assertThat(image.decided()).isEqualTo(Decided.EMPTY);
     }
 

@@ -158,7 +158,7 @@ class HazelcastGridTest extends GridPortContract {
                 .terminate();
 
         // then
-        assertThat(ended.orTimeout(20, TimeUnit.SECONDS).join()).contains("ended by itself");
+        assertThat(ended.orTimeout(20, TimeUnit.SECONDS).join()).contains("shut down unexpectedly");
     }
 
     @Test

@@ -60,7 +60,7 @@ class MasterGridTest {
 
             // then
             Eventually.so("it failed", () -> grid.status().join().phase() == Phase.FAILED);
-            assertThat(grid.status().join().reason()).contains("broke at its start", "com/example/Missing");
+            assertThat(grid.status().join().reason()).contains("Hazelcast failed to start", "com/example/Missing");
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A master that takes another one for the leader, which does not answer. */
 class StandbyTest {
-    private static final String UNKNOWN = "Whether it took effect is unknown";
+    private static final String UNKNOWN = "may or may not have taken effect";
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -63,7 +63,7 @@ class StandbyTest {
         // then
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.headers().firstValue("retry-after")).contains("1");
-        assertThat(answer.body()).contains("is not reached").doesNotContain(UNKNOWN);
+        assertThat(answer.body()).contains("Cannot reach the leading master").doesNotContain(UNKNOWN);
     }
 
     @Test

@@ -41,7 +41,7 @@ class PathPrefixesTest {
                 "/metrics/x"
             })
     void shouldKeepThePathsThatAreTheMastersOwn(String path) {
-        assertThat(problem("batch", path)).get().asString().contains("'" + path + "', which is the master's own");
+        assertThat(problem("batch", path)).get().asString().contains("'" + path + "', which is reserved for the master");
     }
 
     @ParameterizedTest

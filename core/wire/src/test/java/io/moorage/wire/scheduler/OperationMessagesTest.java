@@ -56,7 +56,7 @@ class OperationMessagesTest {
 
         // then
         assertThat(read.faults()).containsOnlyKeys(new TaskId("t"));
-        assertThat(read.faults().get(new TaskId("t"))).startsWith("An operation of type LAUNCH has no 'id'");
+        assertThat(read.faults().get(new TaskId("t"))).startsWith("A LAUNCH operation must not have an 'id'");
     }
 
     @ParameterizedTest

@@ -87,7 +87,7 @@ class TaskMessagesTest {
                                 .formatted("'data':''"),
                         ""))
                 .hasMessage(
-                        "Resource 'cpus:%s' is invalid: Invalid scalar resource: value <= 0. Ask for at least 0.001, or leave it out.",
+                        "Resource 'cpus:%s' is invalid: Invalid scalar resource: value <= 0. Request at least 0.001, or omit the resource.",
                         amount);
     }
 
