@@ -50,7 +50,7 @@ class AgentVerbsTest {
         // then
         assertThat(result.output())
                 .containsPattern("AGENT +HOST +STATE +OFFERED +TASKS +SINCE")
-                .containsPattern("c-A0 +one +connected, maintained in .* +yes +2")
+                .containsPattern("c-A0 +one +connected, maintenance in .* +yes +2")
                 .containsPattern("c-A1 +two +drained +no +0");
     }
 
@@ -65,8 +65,8 @@ class AgentVerbsTest {
         var reactivated = terminal.run("reactivate", "A1");
 
         // then
-        assertThat(deactivated.output()).contains("Agent 'c-A0' is not offered any more.", "moor reactivate c-A0");
-        assertThat(reactivated.output()).contains("Agent 'c-A1' is offered again.");
+        assertThat(deactivated.output()).contains("Deactivated agent 'c-A0'.", "moor reactivate c-A0");
+        assertThat(reactivated.output()).contains("Reactivated agent 'c-A1'.");
     }
 
     @Test
@@ -81,9 +81,9 @@ class AgentVerbsTest {
 
         // then
         assertThat(nobody.exitCode()).isEqualTo(1);
-        assertThat(nobody.errors()).contains("There is no agent 'three'.", "moor agents");
+        assertThat(nobody.errors()).contains("Agent 'three' not found.", "moor agents");
         assertThat(several.exitCode()).isEqualTo(1);
-        assertThat(several.errors()).contains("'one' is more than one agent.", "c-A0, c-A1");
+        assertThat(several.errors()).contains("'one' matches more than one agent.", "c-A0, c-A1");
     }
 
     @Test
@@ -101,7 +101,7 @@ class AgentVerbsTest {
         var result = terminal.run("drain", "one", "--grace", "1.5m");
 
         // then
-        assertThat(result.output()).contains("Agent 'c-A0' drains: 2 tasks left.", "Agent 'c-A0' is drained.");
+        assertThat(result.output()).contains("Draining agent 'c-A0': 2 tasks left.", "Agent 'c-A0' is drained.");
         assertThat(master.bodies()).containsExactly("{\"markGone\":false,\"maxGracePeriodSeconds\":90.0}");
     }
 
@@ -122,8 +122,8 @@ class AgentVerbsTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
                 .contains(
-                        "Agent 'c-A0' is not drained.",
-                        "2 tasks are left of it. It waits for framework 'f' to wake up.");
+                        "Timed out waiting for agent 'c-A0' to drain.",
+                        "2 tasks are still on the agent. Waiting for framework 'f' to wake up.");
     }
 
     @Test
@@ -137,9 +137,9 @@ class AgentVerbsTest {
 
         // then
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.errors()).contains("The master did not", "Cannot mark gone.");
+        assertThat(refused.errors()).contains("The 'gone' request for agent 'c-A0' failed.", "Cannot mark gone.");
         assertThat(wrong.exitCode()).isEqualTo(2);
-        assertThat(wrong.errors()).contains("--grace 'soon' makes no sense.");
+        assertThat(wrong.errors()).contains("Invalid value for --grace: 'soon'.");
     }
 
     @Test
@@ -196,9 +196,9 @@ class AgentVerbsTest {
                         "{\"addition\":2.5,\"volume\":%s}".formatted(disk.formatted("7.0", mounted)),
                         "{\"subtraction\":3.0,\"volume\":%s}".formatted(disk.formatted("7.0", mounted)),
                         "{\"volumes\":[%s]}".formatted(disk.formatted("7.0", mounted)));
-        assertThat(grown.output()).contains("The volume 'v1' has 2.5 MiB more.");
+        assertThat(grown.output()).contains("Grew volume 'v1' by 2.5 MiB.");
         assertThat(byNothing.exitCode()).isEqualTo(2);
-        assertThat(tooLarge.errors()).contains("No 400 MiB of disk are reserved for role 'eng' there.");
-        assertThat(unknown.errors()).contains("It has no volume 'v9' of role 'eng'.");
+        assertThat(tooLarge.errors()).contains("The agent does not have 400 MiB of disk reserved for role 'eng'.");
+        assertThat(unknown.errors()).contains("The agent has no volume 'v9' for role 'eng'.");
     }
 }

@@ -64,6 +64,6 @@ class AllocatorEndToEndTest {
 
         // then
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.errors()).contains("There is no allocator 'nobody'; there are bin-packing, drf.");
+        assertThat(refused.errors()).contains("Allocator 'nobody' not found (available: bin-packing, drf).");
     }
 }

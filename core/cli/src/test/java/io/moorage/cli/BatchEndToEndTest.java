@@ -72,7 +72,7 @@ class BatchEndToEndTest {
         await("all have succeeded", status -> status.path("state").asText().equals("succeeded"));
 
         // then
-        assertThat(retry.output()).isEqualTo("%d tasks of sweep are tried again.\n".formatted(TASKS / 10 * 9));
+        assertThat(retry.output()).isEqualTo("Retrying %d tasks of sweep.\n".formatted(TASKS / 10 * 9));
         for (int index = 0; index < TASKS; index++) {
             assertThat(Files.readAllLines(home.resolve("ran/" + index)))
                     .as("runs of %d", index)
@@ -84,7 +84,7 @@ class BatchEndToEndTest {
         terminal.run("batch", "cancel", "sweep");
 
         // then
-        assertThat(terminal.run("batch", "status", "sweep").errors()).contains("There is no job 'sweep'.");
+        assertThat(terminal.run("batch", "status", "sweep").errors()).contains("Job 'sweep' does not exist.");
     }
 
     private static int ended(JsonNode status) {

@@ -55,7 +55,7 @@ class BatchVerbsTest {
         // then
         assertThat(result.errors()).isEmpty();
         assertThat(result.exitCode()).isZero();
-        assertThat(result.output()).isEqualTo("Created sweep: 4 tasks.\nsweep ended: all 4 tasks succeeded.\n");
+        assertThat(result.output()).isEqualTo("Created sweep: 4 tasks.\nsweep finished: 4 tasks succeeded.\n");
         assertThat(master.bodies()).containsExactly(DEFINITION.replace(" ", ""));
     }
 
@@ -76,7 +76,7 @@ class BatchVerbsTest {
         // then
         assertThat(result.errors()).isEmpty();
         assertThat(result.output())
-                .contains("The master is away: ", "No master leads.", "The master is back.", "all 4 tasks succeeded");
+                .contains("The master is unavailable: ", "No master leads.", "Reconnected to the master.", "finished: 4 tasks succeeded");
     }
 
     @Test
@@ -89,7 +89,7 @@ class BatchVerbsTest {
         // then
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
-                .contains("1 of 4 tasks of 'sweep' failed.", "Task 3 exited with code 7.", "moor batch retry sweep");
+                .contains("1 of 4 tasks in 'sweep' failed.", "Task 3 exited with code 7.", "moor batch retry sweep");
     }
 
     @Test
@@ -102,7 +102,7 @@ class BatchVerbsTest {
         var result = terminal.run("run", file(DEFINITION), "--timeout", "0");
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("'sweep' does not go on: 2 of 4 ended", "moor batch cancel sweep");
+        assertThat(result.errors()).contains("'sweep' is not making progress: 2 of 4 done", "moor batch cancel sweep");
     }
 
     @Test
@@ -114,8 +114,8 @@ class BatchVerbsTest {
         var dry = terminal.run("run", file(DEFINITION), "--dry-run");
         var forced = terminal.run("run", file(DEFINITION), "--force");
         // then
-        assertThat(detached.output()).contains("'moor batch status sweep' says how it does.");
-        assertThat(dry.output()).isEqualTo("+ sweep\nThis runs 4 tasks, at most 2 at once.\n");
+        assertThat(detached.output()).contains("Check progress with 'moor batch status sweep'.");
+        assertThat(dry.output()).isEqualTo("+ sweep\nWould run 4 tasks, at most 2 at a time.\n");
         assertThat(master.requests()).contains("POST " + ROOT + "?dryRun=true");
         assertThat(forced.exitCode()).isEqualTo(2);
     }
@@ -145,7 +145,7 @@ class BatchVerbsTest {
                 "{\"message\":\"The job is not valid\",\"details\":[{\"path\":\"/array\",\"errors\":[\"It is 10000000\"]}]}");
         var invalid = terminal.run("run", file(DEFINITION));
         // then
-        assertThat(absent.errors()).contains("It has no batch framework");
+        assertThat(absent.errors()).contains("The batch framework is not running");
         assertThat(invalid.exitCode()).isEqualTo(1);
         assertThat(invalid.errors()).contains("The job is not valid: /array It is 10000000.");
     }
@@ -162,14 +162,14 @@ class BatchVerbsTest {
         // then
         assertThat(status.output()).isEqualTo("""
                 sweep: running
-                  2 of 4 ended, 1 failed, 2 under way, 2 a second, about 1.5 s left
+                  2 of 4 done, 1 failed, 2 active, 2 per second, about 1.5 s left
                   2 tasks wait because 2 are under way, as many as its concurrency allows.
-                Failed last:
+                Recent failures:
                   Task 3 exited with code 7.
                 """);
         assertThat(list.output()).isEqualTo("""
-                BATCH   STATE     ENDED   FAILED   UNDER WAY   LEFT
-                sweep   running   2/4          1           2   about 1.5 s
+                BATCH   STATE     DONE   FAILED   ACTIVE   LEFT
+                sweep   running   2/4         1        2   about 1.5 s
                 """);
         assertThat(ps.output()).contains("APP ", "\n\nBATCH ");
     }
@@ -189,8 +189,8 @@ class BatchVerbsTest {
         var result = terminal.run("batch", "results", "sweep", "--failed");
         // then
         assertThat(result.output())
-                .contains("0   failed      7       1   sweep.t.0.1   a")
-                .contains("1   failed   timed out       2   sweep.t.1.2   a");
+                .contains("0   failed      7          1   sweep.t.0.1   a")
+                .contains("1   failed   timed out          2   sweep.t.1.2   a");
         assertThat(master.requests())
                 .contains(
                         "GET " + ROOT + "/sweep/results?state=failed&from=0",
@@ -215,12 +215,12 @@ class BatchVerbsTest {
         var none = terminal.run("batch", "logs", "sweep", "3");
         var cancel = terminal.run("batch", "cancel", "sweep");
         // then
-        assertThat(retry.output()).isEqualTo("3 tasks of sweep are tried again.\n");
+        assertThat(retry.output()).isEqualTo("Retrying 3 tasks of sweep.\n");
         assertThat(some.exitCode()).isZero();
         assertThat(master.bodies()).containsExactly("{\"failed\":true}", "{\"indices\":\"0-9\"}");
         assertThat(logs.output()).isEqualTo("hello\n");
-        assertThat(none.errors()).contains("Task 3 of batch job 'sweep' has written nothing.");
-        assertThat(cancel.output()).contains("sweep is cancelled");
+        assertThat(none.errors()).contains("No logs for task 3 of batch job 'sweep'.");
+        assertThat(cancel.output()).contains("Cancelled sweep.");
     }
 
     @Test
@@ -237,18 +237,18 @@ class BatchVerbsTest {
         assertThat(terminal.run("logs", "sweep").output()).isEqualTo("hello\n");
         assertThat(terminal.run("logs", "sweep.ab.2.1").output()).isEqualTo("hello\n");
         assertThat(terminal.run("describe", "sweep").output()).contains("sweep: succeeded");
-        assertThat(terminal.run("kill", "sweep").errors()).contains("'moor batch cancel sweep' ends and forgets it.");
+        assertThat(terminal.run("kill", "sweep").errors()).contains("Cancel and delete the job with 'moor batch cancel sweep'.");
     }
 
     @Test
     void shouldSayHowItIsCalled() {
-        assertThat(terminal.run("batch", "status").errors()).contains("'moor batch status' needs a job.");
-        assertThat(terminal.run("batch", "logs", "sweep").errors()).contains("'moor batch logs' needs an index.");
+        assertThat(terminal.run("batch", "status").errors()).contains("'moor batch status' requires a job ID.");
+        assertThat(terminal.run("batch", "logs", "sweep").errors()).contains("'moor batch logs' requires a task index.");
         assertThat(terminal.run("batch", "retry", "sweep", "--failed", "--indices", "1")
                         .exitCode())
                 .isEqualTo(2);
         assertThat(terminal.run("batch", "status", "none").errors()).contains("Cannot read batch job 'none'.");
         assertThat(terminal.run("batch", "list").output())
-                .isEqualTo("There is no batch job. 'moor run FILE' starts one.\n");
+                .isEqualTo("No batch jobs. Submit one with 'moor run FILE'.\n");
     }
 }

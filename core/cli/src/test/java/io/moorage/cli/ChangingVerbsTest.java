@@ -52,7 +52,7 @@ class ChangingVerbsTest {
                 Created /new.
                   new.ffffffff on harbour, port 31005: staging
                   new.ffffffff on harbour, port 31005: running
-                /new runs: 1 of 1 instances.
+                /new is running: 1 of 1 instance.
                 http://127.0.0.1:31005
                 """);
         assertThat(master.bodies()).containsExactly(NEW.replace(" ", ""));
@@ -74,7 +74,7 @@ class ChangingVerbsTest {
 
         // then
         assertThat(result.errors()).isEmpty();
-        assertThat(result.output()).contains("The master is away: ", "The master is back.");
+        assertThat(result.output()).contains("The master is unavailable: ", "Reconnected to the master.");
     }
 
     @Test
@@ -122,7 +122,7 @@ class ChangingVerbsTest {
 
         // then
         assertThat(result.exitCode()).isZero();
-        assertThat(result.output()).doesNotContain("never be placed");
+        assertThat(result.output()).doesNotContain("Cannot be placed");
     }
 
     @Test
@@ -139,7 +139,7 @@ class ChangingVerbsTest {
         // then
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
-                .contains("'/new' is not there yet: 0 of 1 run.")
+                .contains("Timed out waiting for '/new': 0 of 1 running.")
                 .contains("1 wait for an offer, and none has come yet.");
     }
 
@@ -158,7 +158,7 @@ class ChangingVerbsTest {
         assertThat(result.exitCode()).isZero();
         assertThat(result.output())
                 .contains("~ /web\n  ~ mem: 64 -> 128.0\n  + env.SIZE: \"L\"\n  - env.COLOR: \"blue\"\n")
-                .contains("This replaces all 2 that run.");
+                .contains("Would replace 2 running instances.");
         assertThat(json.path("changes")).hasSize(3);
         assertThat(json.path("replacesInstances").asBoolean()).isTrue();
         assertThat(json.path("fits").asBoolean()).isTrue();
@@ -176,10 +176,10 @@ class ChangingVerbsTest {
         var same = terminal.run("run", file("{\"id\":\"/web\",\"cpus\":0.250}"), "--dry-run");
 
         // then
-        assertThat(scale.output()).contains("This starts 3 more; the others stay.");
+        assertThat(scale.output()).contains("Would start 3 more; existing instances keep running.");
         assertThat(large.output())
-                .contains("It would wait: One instance needs 7.75 cpus, agent harbour has free 7.5 cpus");
-        assertThat(same.output()).contains("Nothing changes.");
+                .contains("Would have to wait: One instance needs 7.75 cpus, agent harbour currently has only 7.5 cpus");
+        assertThat(same.output()).contains("No changes.");
     }
 
     @Test
@@ -193,7 +193,7 @@ class ChangingVerbsTest {
         assertThat(noId.exitCode()).isEqualTo(2);
         assertThat(noJson.exitCode()).isEqualTo(2);
         assertThat(noJson.errors()).contains("Line 2, column");
-        assertThat(none.errors()).contains("There is no file '/nowhere/web.json'.");
+        assertThat(none.errors()).contains("File '/nowhere/web.json' does not exist.");
     }
 
     @Test
@@ -210,7 +210,7 @@ class ChangingVerbsTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("Object is not valid: /cpus must be >= 0.", "Mend the file");
+        assertThat(result.errors()).contains("Object is not valid: /cpus must be >= 0.", "Fix the file");
     }
 
     @Test

@@ -41,7 +41,7 @@ class ClusterVerbTest {
                 .contains(secret.toString())
                 .doesNotContain(Files.readString(secret).strip());
         assertThat(again.exitCode()).isEqualTo(1);
-        assertThat(again.errors()).contains("is there already");
+        assertThat(again.errors()).contains("already exists");
         assertThat(terminal.run("cluster", "authority").output()).isEqualTo(Certificates.pem(authority));
         try (var known = Files.list(home.resolve(".moor/authorities"))) {
             assertThat(known)
@@ -82,9 +82,9 @@ class ClusterVerbTest {
         // then
         assertThat(noSecret.errors()).contains("moor cluster init");
         assertThat(noMaster.errors()).contains("moor cluster token --master HOST:PORT");
-        assertThat(tooLong.errors()).contains("within 7 days");
+        assertThat(tooLong.errors()).contains("at most 7 days");
         assertThat(neverJoined.errors()).contains("moor agent join TOKEN").contains("--master");
         assertThat(noToken.errors()).contains("moor cluster token");
-        assertThat(halfToken.errors()).contains("not all of it");
+        assertThat(halfToken.errors()).contains("invalid or incomplete");
     }
 }

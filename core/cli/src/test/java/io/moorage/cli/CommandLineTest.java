@@ -35,7 +35,7 @@ class CommandLineTest {
         // then
         assertThat(text.exitCode()).isEqualTo(3);
         assertThat(text.errors())
-                .contains("Nothing listens on 127.0.0.1:%d (from --master).".formatted(port), "moor up")
+                .contains("Nothing is listening on 127.0.0.1:%d (from --master).".formatted(port), "moor up")
                 .doesNotContain("Exception", "\tat ");
         assertThat(json.exitCode()).isEqualTo(3);
         assertThat(json.json().path("error").path("code").asText()).isEqualTo("unreachable");
@@ -48,7 +48,7 @@ class CommandLineTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.errors()).contains("There is no master to ask.", "MOOR_MASTER is not set", "moor up");
+        assertThat(result.errors()).contains("No master is configured.", "Neither --master nor MOOR_MASTER is set", "moor up");
     }
 
     @Test
@@ -86,7 +86,7 @@ class CommandLineTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("Its version is '2'");
+        assertThat(result.errors()).contains("The file has version '2'");
     }
 
     @ParameterizedTest
@@ -120,7 +120,7 @@ class CommandLineTest {
         assertThat(help.exitCode()).isZero();
         assertThat(help.output())
                 .contains("run", "ps", "describe", "logs", "scale", "restart", "kill", "rm", "explain", "events")
-                .contains("plugin", "doctor", "version", "Exit codes: 0 ok");
+                .contains("plugin", "doctor", "version", "Exit codes: 0 success");
         assertThat(bare.output()).isEqualTo(help.output());
         assertThat(one.output()).contains("--dry-run", "--detach", "FILE");
     }
@@ -157,7 +157,7 @@ class CommandLineTest {
 
         // then
         assertThat(unknown.exitCode()).isEqualTo(2);
-        assertThat(unknown.errors()).contains("does not know: port.", "It knows: ", "agents");
+        assertThat(unknown.errors()).contains("does not recognize: port.", "Valid settings: ", "agents");
         assertThat(taken.exitCode()).isEqualTo(2);
         assertThat(taken.errors()).contains("Cannot start 0 agents.");
     }
@@ -174,9 +174,9 @@ class CommandLineTest {
 
         // then
         assertThat(fromFile.exitCode()).isEqualTo(2);
-        assertThat(fromFile.errors()).contains("--agent-reregister-timeout 0 makes no sense.");
+        assertThat(fromFile.errors()).contains("Invalid value for --agent-reregister-timeout: 0.");
         assertThat(fromFlag.exitCode()).isEqualTo(2);
-        assertThat(fromFlag.errors()).contains("--agent-ping-timeout 100000 makes no sense.", "from 1 to 86400");
+        assertThat(fromFlag.errors()).contains("Invalid value for --agent-ping-timeout: 100000.", "1 to 86400 seconds");
         assertThat(ofAgent.exitCode()).isEqualTo(2);
     }
 
@@ -188,7 +188,7 @@ class CommandLineTest {
         // then
         assertThat(nothing.exitCode()).isEqualTo(2);
         assertThat(nothing.errors())
-                .contains("--weights cannot be used.", "Cannot set the weight of role 'batch' to 0.0");
+                .contains("Invalid value for --weights.", "Cannot set the weight of role 'batch' to 0.0");
     }
 
     @Test
@@ -203,7 +203,7 @@ class CommandLineTest {
 
         // then
         assertThat(alone.exitCode()).isEqualTo(2);
-        assertThat(alone.errors()).contains("--masters does not name others");
+        assertThat(alone.errors()).contains("--masters lists no others");
         assertThat(all3.exitCode()).isEqualTo(2);
         assertThat(all3.errors()).contains("A majority of 3 masters is 2.");
         assertThat(other.exitCode()).isEqualTo(1);
@@ -220,10 +220,10 @@ class CommandLineTest {
 
         // then
         assertThat(down.exitCode()).isZero();
-        assertThat(down.output()).contains("Nothing ran on '");
+        assertThat(down.output()).contains("No cluster is running in '");
         assertThat(both.exitCode()).isEqualTo(2);
         assertThat(purge.exitCode()).isEqualTo(1);
-        assertThat(purge.errors()).contains("is not what 'moor up' made");
+        assertThat(purge.errors()).contains("was not created by 'moor up'");
         assertThat(home).exists();
     }
 

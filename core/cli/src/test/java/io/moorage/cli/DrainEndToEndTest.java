@@ -92,7 +92,7 @@ class DrainEndToEndTest {
         up.start("--agents", "2");
 
         // then
-        assertThat(drain.output()).contains("Agent '%s' drains.".formatted(id));
+        assertThat(drain.output()).contains("Agent '%s' is draining.".formatted(id));
         assertThat(terminal.run("drain", id, "--grace", "2s").output())
                 .contains("Agent '%s' is drained.".formatted(id));
         up.await("the app runs on the other agent", () -> runsElsewhereThan(id));

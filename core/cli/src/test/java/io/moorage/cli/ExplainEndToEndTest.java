@@ -53,15 +53,15 @@ class ExplainEndToEndTest {
         // when
         up.await(
                 "the second was offered too little",
-                () -> terminal.run("explain", "second").output().contains("nearest miss: "));
+                () -> terminal.run("explain", "second").output().contains("closest match: "));
         var explained = terminal.run("explain", "second").output();
 
         // then
         assertThat(explained)
-                .contains("second of plugin batch: 1 task waiting")
-                .contains("offers 300 MiB of memory, 512 are needed")
-                .contains("212 MiB of memory more are needed: task 'first")
-                .containsPattern("to change it: free 212 MiB of memory on agent '.*': task 'first.*' holds .*700 MiB");
+                .contains("second (plugin batch): 1 task waiting")
+                .contains("offers 300 MiB of memory, but the task needs 512")
+                .contains("is short by 212 MiB of memory: task 'first")
+                .containsPattern("to fix: free 212 MiB of memory on agent '.*': task 'first.*' holds .*700 MiB");
 
         // when
         assertThat(terminal.run("batch", "cancel", "first").errors()).isEmpty();

@@ -51,7 +51,7 @@ class JobVerbsTest {
         var dry = terminal.run("run", "--dry-run", file("{\"name\":\"nightly\",\"schedule\":\"@daily\"}"));
 
         // then
-        assertThat(scheduled.output()).contains("Job 'nightly' is there. Its next slot is soon.");
+        assertThat(scheduled.output()).contains("Saved job 'nightly'. Its next slot is soon.");
         assertThat(dependent.exitCode()).isZero();
         assertThat(master.requests()).contains("POST /v1/scheduler/iso8601", "POST /v1/scheduler/dependency");
         assertThat(dry.exitCode()).isEqualTo(2);
@@ -90,7 +90,7 @@ class JobVerbsTest {
                         "failed, code 3",
                         "missed 2: Too late.");
         assertThat(none.exitCode()).isEqualTo(1);
-        assertThat(none.errors()).contains("There is no job 'nobody'.");
+        assertThat(none.errors()).contains("Job 'nobody' not found.");
     }
 
     @Test
@@ -101,9 +101,9 @@ class JobVerbsTest {
         master.answer("DELETE /v1/scheduler/job/nightly", 204, "");
 
         // when, then
-        assertThat(terminal.run("jobs", "nightly", "--now").output()).contains("runs now");
-        assertThat(terminal.run("jobs", "nightly", "--kill").output()).contains("is being ended");
-        assertThat(terminal.run("jobs", "nightly", "--rm").output()).contains("is removed");
+        assertThat(terminal.run("jobs", "nightly", "--now").output()).contains("was triggered");
+        assertThat(terminal.run("jobs", "nightly", "--kill").output()).contains("is being killed");
+        assertThat(terminal.run("jobs", "nightly", "--rm").output()).contains("was removed");
         assertThat(terminal.run("jobs", "nightly", "--rm", "--now").exitCode()).isEqualTo(2);
     }
 
@@ -115,7 +115,7 @@ class JobVerbsTest {
         // when, then
         assertThat(terminal.run("jobs", "nightly", "--suspend").output()).contains("is suspended");
         assertThat(master.bodies().getLast()).contains("\"disabled\":true");
-        assertThat(terminal.run("jobs", "nightly", "--resume").output()).contains("runs again at its slots");
+        assertThat(terminal.run("jobs", "nightly", "--resume").output()).contains("was resumed");
         assertThat(master.bodies().getLast()).contains("\"name\":\"nightly\"", "\"disabled\":false");
         assertThat(terminal.run("jobs", "nightly", "--suspend", "--resume").exitCode())
                 .isEqualTo(2);
@@ -149,14 +149,14 @@ class JobVerbsTest {
         master.answerNow("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/nightly\"}]}");
         var logs = terminal.run("logs", "nightly");
         assertThat(logs.exitCode()).isEqualTo(1);
-        assertThat(logs.errors()).contains("'nightly' may mean 2 things.", "app  /nightly", "job  nightly");
+        assertThat(logs.errors()).contains("'nightly' is ambiguous: 2 matches.", "app  /nightly", "job  nightly");
     }
 
     @Test
     void shouldShowWhatARunWroteThatTheMasterHasForgotten() {
         master.answer("GET /moorage/v1/tasks/fw-2/ct.1.0.nightly.ab/file", 200, "text/plain", "a report\n");
         assertThat(terminal.run("logs", "ct.1.0.nightly.ab").output()).contains("a report");
-        assertThat(terminal.run("logs", "ct.2.0.nightly.ab").errors()).contains("There is no 'ct.2.0.nightly.ab'.");
+        assertThat(terminal.run("logs", "ct.2.0.nightly.ab").errors()).contains("'ct.2.0.nightly.ab' not found.");
     }
 
     @Test
@@ -170,9 +170,9 @@ class JobVerbsTest {
 
         // when, then
         assertThat(terminal.run("logs", "watch-1").output()).contains("all is well");
-        assertThat(terminal.run("describe", "watch-1").output()).contains("watch-1: running", "fw-9", "agent S1");
-        assertThat(terminal.run("kill", "watch-1").errors()).contains("whose scheduler alone ends its tasks");
-        assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("It is no app, but a task watch-1");
+        assertThat(terminal.run("describe", "watch-1").output()).contains("watch-1: running", "fw-9", "agent       S1");
+        assertThat(terminal.run("kill", "watch-1").errors()).contains("can only be killed by that framework's scheduler");
+        assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("Expected an app, but found task watch-1");
     }
 
     @Test
@@ -186,7 +186,7 @@ class JobVerbsTest {
     void shouldTakeAJobWhereAnIdIsAsked() {
         master.answer("DELETE /v1/scheduler/task/kill/nightly", 204, "");
         assertThat(terminal.run("describe", "nightly").output()).contains("Its next slot is soon.");
-        assertThat(terminal.run("kill", "nightly").output()).contains("Stopping what runs of job nightly");
+        assertThat(terminal.run("kill", "nightly").output()).contains("Stopping the tasks of job nightly");
     }
 
     private String file(String text) throws IOException {

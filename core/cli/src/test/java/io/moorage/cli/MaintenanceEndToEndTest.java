@@ -79,7 +79,7 @@ class MaintenanceEndToEndTest {
         up.await("the app runs on the other agent alone", () -> runsElsewhereThan(id));
         assertThat(terminal.run("maintenance").output())
                 .containsPattern(machine.toLowerCase(Locale.ROOT) + " +draining")
-                .containsPattern(id + " +marathon +leaves");
+                .containsPattern(id + " +marathon +accepted");
     }
 
     @Test
@@ -106,7 +106,7 @@ class MaintenanceEndToEndTest {
         up.await("the app runs on the other agent", () -> runsElsewhereThan(id));
         assertThat(terminal.run("maintenance").output()).containsPattern(machine.toLowerCase(Locale.ROOT) + " +down");
         assertThat(agent(id).path("standing").asText()).isEqualTo("DOWN");
-        assertThat(agent(id).path("whyNotOffered").asText()).contains("was taken down with its machine");
+        assertThat(agent(id).path("whyNotOffered").asText()).contains("is down for maintenance");
 
         // when
         assertThat(terminal.run("maintenance", "up", machine).errors()).isEmpty();
@@ -115,6 +115,6 @@ class MaintenanceEndToEndTest {
         up.await("the agent is back", () -> agent(id).path("connected").asBoolean());
         assertThat(agent(id).has("whyNotOffered")).isFalse();
         assertThat(runsElsewhereThan(id)).isTrue();
-        assertThat(terminal.run("maintenance").output()).contains("No maintenance is planned.");
+        assertThat(terminal.run("maintenance").output()).contains("No maintenance is scheduled.");
     }
 }

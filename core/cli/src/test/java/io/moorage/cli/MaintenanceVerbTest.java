@@ -54,8 +54,8 @@ class MaintenanceVerbTest {
                 .containsPattern("MACHINE +MODE +START +DURATION +AGENTS +TASKS")
                 .containsPattern("one +draining +in .* +1 +3")
                 .containsPattern("10.0.0.2 +down +in .* open +0 +0")
-                .containsPattern("AGENT +FRAMEWORK +ANSWER +SINCE +TASKS")
-                .containsPattern("c-A0 +web +leaves .* 2")
+                .containsPattern("AGENT +FRAMEWORK +RESPONSE +SINCE +TASKS")
+                .containsPattern("c-A0 +web +accepted .* 2")
                 .containsPattern("c-A0 +old +none yet .* 1");
     }
 
@@ -118,7 +118,7 @@ class MaintenanceVerbTest {
         assertThat(down.output()).contains("Machine 'two' is down.", "moor maintenance up two");
         assertThat(up.exitCode()).isEqualTo(1);
         assertThat(up.errors()).contains("It is not down.");
-        assertThat(unknown.errors()).contains("No maintenance of machine 'three' is planned.");
+        assertThat(unknown.errors()).contains("No maintenance is scheduled for machine 'three'.");
     }
 
     @Test

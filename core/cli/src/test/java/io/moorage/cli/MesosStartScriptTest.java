@@ -94,7 +94,7 @@ class MesosStartScriptTest {
                         .asText())
                 .contains("Agent '");
         assertThat(Files.readString(directory.resolve("agent.out")))
-                .contains("moor: --hostname_lookup means nothing here: no name is looked up.");
+                .contains("moor: ignoring --hostname_lookup: hostnames are not looked up.");
     }
 
     private static MasterClient client(String address) {

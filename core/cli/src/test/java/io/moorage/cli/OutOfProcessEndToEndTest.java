@@ -60,7 +60,7 @@ class OutOfProcessEndToEndTest {
 
         // then
         assertThat(moved.errors()).isEmpty();
-        assertThat(moved.output()).containsPattern("service .* runs again, in process [0-9]+\\.");
+        assertThat(moved.output()).containsPattern("Restarted service .* in process [0-9]+\\.");
         await("it answers", () -> answers("\"tasksRunning\":1"));
         var first = process();
         var upPid = upPid();
@@ -91,7 +91,7 @@ class OutOfProcessEndToEndTest {
         var back = terminal.run("plugin", "restart", "service", "--in-process");
 
         // then
-        assertThat(back.output()).contains("runs again.");
+        assertThat(back.output()).containsPattern("Restarted service \\S+\\.\\n");
         await("it answers", () -> answers("\"tasksRunning\":1"));
         assertThat(task.isAlive()).isTrue();
         assertThat(Files.readAllLines(file())).as("it was started once").hasSize(1);

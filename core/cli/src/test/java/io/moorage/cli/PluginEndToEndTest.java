@@ -48,8 +48,8 @@ class PluginEndToEndTest {
         // then
         assertThat(installed.errors()).isEmpty();
         assertThat(installed.output())
-                .containsPattern("batch 1.0.0 runs, SHA-256 [0-9a-f]{64}\\.")
-                .contains("Its framework is 'batch'; it answers /moorage/v1/batch.");
+                .containsPattern("batch 1.0.0 is running, SHA-256 [0-9a-f]{64}\\.")
+                .contains("Framework: 'batch'. HTTP paths: /moorage/v1/batch.");
 
         // when a task runs
         var job = """
@@ -76,7 +76,7 @@ class PluginEndToEndTest {
 
         // then
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.errors()).contains("has 0 extensions of SchedulerFactory", "What ran before runs on.");
+        assertThat(refused.errors()).contains("has 0 instantiable extensions of SchedulerFactory", "The previous version is still running.");
         assertThat(terminal.run("plugin", "list").output()).containsPattern("batch +2\\.0\\.0 +running");
 
         // when everything but the task is killed and started again
@@ -93,7 +93,7 @@ class PluginEndToEndTest {
         var removed = terminal.run("plugin", "remove", "batch");
 
         // then
-        assertThat(removed.output()).isEqualTo("Plugin 'batch' is removed.\n");
+        assertThat(removed.output()).isEqualTo("Removed plugin 'batch'.\n");
         assertThat(terminal.master().get("/moorage/v1/batch").status()).isEqualTo(404);
         up.await("its task is killed", () -> !task.isAlive());
         assertThat(up.data().resolve("master/plugins")).isEmptyDirectory();

@@ -53,7 +53,7 @@ class PluginVerbTest {
 
         // then
         assertThat(result.output())
-                .isEqualTo("mine 1.0 runs, SHA-256 abc.\nIts framework is 'mine'; it answers /mine.\n");
+                .isEqualTo("mine 1.0 is running, SHA-256 abc.\nFramework: 'mine'. HTTP paths: /mine.\n");
         assertThat(data.resolve("plugins/mine.zip")).hasSameBinaryContentAs(zip);
         assertThat(master.bodies().getFirst()).contains("\"file\":\"mine.zip\"").containsPattern("\"[0-9a-f]{64}\"");
     }
@@ -87,7 +87,7 @@ class PluginVerbTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("The master did not install", "It threw on purpose.");
+        assertThat(result.errors()).contains("Cannot install", "It threw on purpose.");
         assertThat(data.resolve("plugins")).isEmptyDirectory();
     }
 
@@ -111,10 +111,10 @@ class PluginVerbTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("is not its data", "on the master's own host");
+        assertThat(result.errors()).contains("is not that master's data directory", "on the master's host");
         assertThat(data.resolve("plugins")).doesNotExist();
         assertThat(terminal.run("plugin", "install", zip.toString()).errors())
-                .contains("It is not the one that 'moor up' started last on this host.");
+                .contains("That master was not started by the most recent 'moor up' on this host.");
     }
 
     @Test
@@ -124,8 +124,8 @@ class PluginVerbTest {
         master.answer("POST /moorage/v1/plugins/mine/restart", 200, RUNS);
 
         // when, then
-        assertThat(terminal.run("plugin", "remove", "mine").output()).isEqualTo("Plugin 'mine' is removed.\n");
-        assertThat(terminal.run("plugin", "restart", "mine").output()).isEqualTo("mine 1.0 runs again.\n");
+        assertThat(terminal.run("plugin", "remove", "mine").output()).isEqualTo("Removed plugin 'mine'.\n");
+        assertThat(terminal.run("plugin", "restart", "mine").output()).isEqualTo("Restarted mine 1.0.\n");
         assertThat(terminal.run("plugin", "remove").exitCode()).isEqualTo(2);
     }
 }

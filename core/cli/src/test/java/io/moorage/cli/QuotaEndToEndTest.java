@@ -46,7 +46,7 @@ class QuotaEndToEndTest {
     void shouldKeepQuotasWeightsPrioritiesAndReservationsThroughKill9() throws Exception {
         // given
         up.start("--preempt-after", "60");
-        assertThat(terminal.run("quota").output()).startsWith("No role has a quota.");
+        assertThat(terminal.run("quota").output()).startsWith("No quotas are set.");
 
         // when
         var set = terminal.run("quota", "set", "eng", "--guarantee", "cpus=0.5", "--limit", "cpus=1,mem=256");
@@ -94,7 +94,7 @@ class QuotaEndToEndTest {
 
         // then
         assertThat(tooMuch.output())
-                .contains("Role 'eng' is over its limit now: 1.5 of cpus are reserved or used, and 1 is the limit.");
+                .contains("Role 'eng' is now over its limit: 1.5 cpus reserved or allocated, with a limit of 1.");
         assertThat(terminal.run("unreserve", "A0", "eng", "cpus:1.5").output()).doesNotContain("limit");
 
         // when
@@ -107,13 +107,13 @@ class QuotaEndToEndTest {
         assertThat(refined.errors()).isEmpty();
         assertThat(refined.output()).contains("mem(reservations: [(DYNAMIC,eng)]):32");
         assertThat(terminal.run("unreserve", "A0", "eng/web", "mem:32").errors())
-                .contains("Nothing is reserved for role 'eng/web' there");
+                .contains("Role 'eng/web' has no reservations on the agent");
         assertThat(terminal.run("unreserve", "A0", "eng", "mem:32").errors()).isEmpty();
 
         // then
         assertThat(terminal.run("agents", "-o", "json").output()).doesNotContain("resourcesByKind");
         assertThat(Files.readString(up.data().resolve("master").resolve("audit.log")))
                 .contains("/volumes/create\"", "/unreserve\"", "'eng' is guaranteed 0.5");
-        assertThat(terminal.run("quota").output()).startsWith("No role has a quota.");
+        assertThat(terminal.run("quota").output()).startsWith("No quotas are set.");
     }
 }

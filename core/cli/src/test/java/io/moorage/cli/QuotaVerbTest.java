@@ -40,7 +40,7 @@ class QuotaVerbTest {
 
         // then
         assertThat(result.output())
-                .containsPattern("ROLE +GUARANTEE +LIMIT +CONSUMED +OF IT OFFERED")
+                .containsPattern("ROLE +GUARANTEE +LIMIT +CONSUMED +OFFERED")
                 .containsPattern("eng +cpus=2\\.5 +cpus=8,mem=1024 +cpus=3");
     }
 
@@ -54,7 +54,7 @@ class QuotaVerbTest {
                 "quota", "set", "eng/web", "--guarantee", "cpus=4", "--limit", "cpus=8,mem=1024", "--force");
 
         // then
-        assertThat(result.output()).isEqualTo("Role 'eng/web' has its quota.\n");
+        assertThat(result.output()).isEqualTo("Set the quota of role 'eng/web'.\n");
         assertThat(master.bodies())
                 .containsExactly(
                         "{\"force\":true,\"guarantees\":{\"cpus\":4.0},\"limits\":{\"cpus\":8.0,\"mem\":1024.0}}");
@@ -71,7 +71,7 @@ class QuotaVerbTest {
         // then
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
-                .contains("The master did not set the quota of role 'eng'.", "Cannot guarantee 4 of 'cpus' in all.");
+                .contains("Cannot set the quota of role 'eng'.", "Cannot guarantee 4 of 'cpus' in all.");
     }
 
     @Test
@@ -80,7 +80,7 @@ class QuotaVerbTest {
         master.answer("DELETE /moorage/v1/quota/eng", 200, "{}");
 
         // when, then
-        assertThat(terminal.run("quota", "remove", "eng").output()).isEqualTo("Role 'eng' has no quota.\n");
+        assertThat(terminal.run("quota", "remove", "eng").output()).isEqualTo("Removed the quota of role 'eng'.\n");
     }
 
     @Test
@@ -88,8 +88,8 @@ class QuotaVerbTest {
         // when, then
         assertThat(terminal.run("quota", "set", "eng").exitCode()).isEqualTo(2);
         assertThat(terminal.run("quota", "set", "eng").errors()).contains("--guarantee, --limit or both");
-        assertThat(terminal.run("quota", "remove").errors()).contains("It takes a role.");
-        assertThat(terminal.run("weight", "set", "eng").errors()).contains("It takes a role and a number.");
+        assertThat(terminal.run("quota", "remove").errors()).contains("A role is required.");
+        assertThat(terminal.run("weight", "set", "eng").errors()).contains("A role and a weight are required.");
     }
 
     @Test
@@ -99,7 +99,7 @@ class QuotaVerbTest {
         master.answer("GET /moorage/v1/weights", 200, "{\"weights\":[{\"role\":\"eng\",\"weight\":2.5}]}");
 
         // when, then
-        assertThat(terminal.run("weight", "set", "eng", "2.5").output()).isEqualTo("Role 'eng' has the weight 2.5.\n");
+        assertThat(terminal.run("weight", "set", "eng", "2.5").output()).isEqualTo("Role 'eng' now has weight 2.5.\n");
         assertThat(master.bodies()).contains("{\"weight\":2.5}");
         assertThat(terminal.run("weight").output()).containsPattern("eng +2\\.5");
     }
@@ -116,10 +116,10 @@ class QuotaVerbTest {
 
         // when, then
         assertThat(terminal.run("priority", "set", "eng", "-5", "--preemptible").output())
-                .isEqualTo("Role 'eng' has the priority -5, and its tasks are preemptible.\n");
+                .isEqualTo("Role 'eng' now has priority -5, and its tasks are preemptible.\n");
         assertThat(master.bodies()).contains("{\"priority\":-5,\"preemptible\":true}");
         assertThat(terminal.run("priority").output()).containsPattern("eng +-5 +yes");
         assertThat(terminal.run("priority", "remove", "eng").errors()).isEmpty();
-        assertThat(terminal.run("priority", "set", "eng").errors()).contains("It takes a role and a whole number.");
+        assertThat(terminal.run("priority", "set", "eng").errors()).contains("A role and an integer priority are required.");
     }
 }

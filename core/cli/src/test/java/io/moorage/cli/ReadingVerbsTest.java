@@ -58,9 +58,9 @@ class ReadingVerbsTest {
         // then
         assertThat(result.exitCode()).isZero();
         assertThat(result.output()).isEqualTo("""
-                NAME       STATE       ROLES   TASKS   CPUS   MEM   OFFERS   CPUS OFFERED   MEM OFFERED   OLDEST
-                marathon   connected   *           2    0.5   128        2            3.5           896   42 s
-                idle       away        a,b         0      0     0        0              0             0   -
+                NAME       STATE          ROLES   TASKS   CPUS   MEM   OFFERS   CPUS OFFERED   MEM OFFERED   OLDEST
+                marathon   connected      *           2    0.5   128        2            3.5           896   42 s
+                idle       disconnected   a,b         0      0     0        0              0             0   -
                 """);
     }
 
@@ -122,10 +122,10 @@ class ReadingVerbsTest {
         // then
         assertThat(result.exitCode()).isZero();
         assertThat(result.output())
-                .contains("/shop/crash: waiting, 0 of 1 run")
+                .contains("/shop/crash: waiting, 0 of 1 running")
                 .contains("exit code 1", "signal 9", "out of memory")
-                .contains("next try    in 9.0 s")
-                .contains("Last lines of stderr of shop_crash.cccccccc:", "  KeyError: 'DB_URL'");
+                .contains("next retry  in 9.0 s")
+                .contains("Last lines of stderr from shop_crash.cccccccc:", "  KeyError: 'DB_URL'");
     }
 
     @Test
@@ -134,7 +134,7 @@ class ReadingVerbsTest {
         var result = terminal.run("describe", "web.aaaaa");
 
         // then
-        assertThat(result.output()).contains("web.aaaaaaaa: running, healthy", "on          harbour, port 31000");
+        assertThat(result.output()).contains("web.aaaaaaaa: running, healthy", "host        harbour, port 31000");
     }
 
     @Test
@@ -145,7 +145,7 @@ class ReadingVerbsTest {
         // then
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
-                .contains("'web.aaaa' may mean 2 things.", "web.instance-aaaaaaaa", "web.instance-aaaabbbb", "quay");
+                .contains("'web.aaaa' is ambiguous: 2 matches.", "web.instance-aaaaaaaa", "web.instance-aaaabbbb", "quay");
     }
 
     @Test
@@ -155,7 +155,7 @@ class ReadingVerbsTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("There is no 'nowhere'.", "/web, /shop/crash, /test/web", "moor ps");
+        assertThat(result.errors()).contains("'nowhere' not found.", "/web, /shop/crash, /test/web", "moor ps");
     }
 
     @Test
@@ -170,7 +170,7 @@ class ReadingVerbsTest {
         // then
         assertThat(result.output())
                 .contains("Agent 'harbour' has 8.0 cpus free, 64.0 are needed.")
-                .contains("can never be placed", "needs 64 cpus, agent harbour has 8 cpus", "quay has 2 cpus");
+                .contains("Cannot be placed in the current cluster", "needs 64 cpus, agent harbour has 8 cpus", "quay has 2 cpus");
         assertThat(json.path("explain").path("waiting").asInt()).isEqualTo(1);
         assertThat(json.path("neverFits").asText()).contains("64 cpus");
     }
@@ -199,11 +199,11 @@ class ReadingVerbsTest {
 
         // then
         assertThat(result.output())
-                .contains("Framework 'fw-1' in role 'eng': share 0.2500, weight 1, 1 of 3 before it")
-                .contains("quota of 'eng': guaranteed nothing, limit cpus=1, holds cpus=1")
+                .contains("Framework 'fw-1' in role 'eng': share 0.2500, weight 1, 1 of 3 ahead of it")
+                .contains("quota of 'eng': guarantee nothing, limit cpus=1, consumed cpus=1")
                 .contains("quota-limit: 2 of 2 agents")
                 .contains("preempted for it: 2 tasks; 2 tasks of roles 'low' are ended")
-                .contains("to change it: raise the limit of role 'eng' by 2 cpus");
+                .contains("to fix: raise the limit of role 'eng' by 2 cpus");
         assertThat(master.requests())
                 .contains("GET /moorage/v1/explain/frameworks/fw-1?role=eng&agent=S1&cpus=64.0&mem=64.0");
     }
@@ -239,8 +239,8 @@ class ReadingVerbsTest {
 
         // then
         assertThat(result.output())
-                .contains("sweep of plugin batch: 3 tasks waiting", "It waits.", "7 offers considered")
-                .contains("sizes said no to 5 offers: memory", "nearest miss: agent 'S1' offers 100 MiB")
+                .contains("sweep (plugin batch): 3 tasks waiting", "It waits.", "7 offers considered")
+                .contains("sizes rejected 5 offers: memory", "closest match: agent 'S1' offers 100 MiB")
                 .contains("raise the limit of role 'eng' by 2 cpus");
         assertThat(master.requests()).contains("GET /moorage/v1/explain/frameworks/fw-1?role=eng&cpus=1.0&mem=512.0");
     }
@@ -256,7 +256,7 @@ class ReadingVerbsTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("'eng' may mean 2 things.", "framework fw-1", "role eng");
+        assertThat(result.errors()).contains("'eng' is ambiguous: 2 matches.", "framework fw-1", "role eng");
     }
 
     @Test
@@ -332,11 +332,11 @@ class ReadingVerbsTest {
 
         // then
         assertThat(masters.output())
-                .containsPattern("m1:5050 +leads")
-                .containsPattern("m2:5050 +stands by")
-                .containsPattern("m3:5050 +silent for 12 s");
+                .containsPattern("m1:5050 +leader")
+                .containsPattern("m2:5050 +standby")
+                .containsPattern("m3:5050 +no response for 12 s");
         assertThat(doctor.exitCode()).isEqualTo(1);
-        assertThat(doctor.output()).contains("1 of 3 do not answer the one that leads: m3:5050.");
+        assertThat(doctor.output()).contains("1 of 3 not responding to the leader: m3:5050.");
     }
 
     @Test
@@ -368,7 +368,7 @@ class ReadingVerbsTest {
         // then
         assertThat(doctor.exitCode()).isEqualTo(1);
         assertThat(doctor.output())
-                .contains("BAD  grid     No port from 5701 on is free for the grid. The master goes on without it");
+                .contains("BAD  grid     No port from 5701 on is free for the grid. The master continues without the grid");
     }
 
     @Test
@@ -381,6 +381,6 @@ class ReadingVerbsTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("knows no services", "moor plugin list");
+        assertThat(result.errors()).contains("cannot run services", "moor plugin list");
     }
 }

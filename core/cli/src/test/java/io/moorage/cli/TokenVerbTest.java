@@ -72,7 +72,7 @@ class TokenVerbTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(run("weight").exitCode()).isZero();
-        assertThat(run("token", "list").output()).containsPattern("ann +all +change");
+        assertThat(run("token", "list").output()).containsPattern("ann +all +read-write");
 
         // when
         assertThat(run("token", "revoke", "ann").exitCode()).isZero();

@@ -58,7 +58,7 @@ class UpEndToEndTest {
 
         // then
         assertThat(run.errors()).isEmpty();
-        assertThat(run.output()).contains("Created /sleeper.", "running", "/sleeper runs: 1 of 1 instances.");
+        assertThat(run.output()).contains("Created /sleeper.", "running", "/sleeper is running: 1 of 1 instance.");
         assertThat(ps.output()).containsPattern("/sleeper +running +1/1");
 
         // when its process is killed
@@ -76,7 +76,7 @@ class UpEndToEndTest {
 
         // then
         assertThat(twice.exitCode()).isEqualTo(1);
-        assertThat(twice.errors()).contains("Moorage runs already: process ", data.toString());
+        assertThat(twice.errors()).contains("Moorage is already running: process ", data.toString());
 
         // when up is killed and started again
         long task = process().orElseThrow().pid();
@@ -88,7 +88,7 @@ class UpEndToEndTest {
         // then
         assertThat(again.errors()).isEmpty();
         assertThat(again.output())
-                .contains("Recovered after it had ended without being stopped: 1 app, 1 task still running.");
+                .contains("Recovered after an unclean shutdown: 1 app, 1 task still running.");
         assertThat(process().orElseThrow().pid()).isEqualTo(task);
 
         // when
@@ -96,7 +96,7 @@ class UpEndToEndTest {
         var down = terminal.run("down", "--purge", "--data", data.toString());
 
         // then
-        assertThat(down.output()).contains("Stopped process ", "Ended 1 task.", "Removed '");
+        assertThat(down.output()).contains("Stopped process ", "Killed 1 task.", "Removed '");
         assertThat(process()).isEmpty();
         assertThat(cgroups).noneMatch(Files::exists);
         assertThat(data).doesNotExist();
@@ -118,8 +118,8 @@ class UpEndToEndTest {
         assertThat(fewer.exitCode()).isEqualTo(1);
         assertThat(fewer.errors())
                 .contains(
-                        "Cannot start 1 agent on '%s'.".formatted(data),
-                        "1 task of agent-1, agent-2, which would not be started, still runs.",
+                        "Cannot start 1 agent in '%s'.".formatted(data),
+                        "1 task is still running on agent-1, agent-2, which would not be started.",
                         "--agents 2",
                         "moor down --data " + data);
         assertThat(process().orElseThrow().pid()).isEqualTo(task);
@@ -133,7 +133,7 @@ class UpEndToEndTest {
         assertThat(one.exitCode()).isZero();
         assertThat(one.output())
                 .contains(
-                        "agent-1, agent-2 of an earlier up will be unreachable, and 'moor up --agents 2' has them back.");
+                        "agent-1, agent-2 from a previous run will be unreachable. To restore all agents, use 'moor up --agents 2'.");
     }
 
     @Test
@@ -147,7 +147,7 @@ class UpEndToEndTest {
 
         // then
         assertThat(up.exitCode()).isEqualTo(1);
-        assertThat(up.errors()).contains("Moorage did not start.", "Its log ends:", "up.log");
+        assertThat(up.errors()).contains("Moorage did not start.", "Last lines of the log:", "up.log");
         Files.delete(data.resolve("master"));
     }
 

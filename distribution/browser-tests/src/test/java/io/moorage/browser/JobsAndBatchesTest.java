@@ -64,7 +64,7 @@ class JobsAndBatchesTest extends PageTest {
 
         // when
         button("Suspend frequent").click();
-        assertThat(page.getByText("No slot is to come.")).isVisible();
+        assertThat(page.getByText("No upcoming runs.")).isVisible();
         var suspended = Instant.now();
         assertThat(job("frequent").path("disabled").asBoolean()).isTrue();
         up.await("two of its slots pass", () -> Instant.now().isAfter(suspended.plusSeconds(3)));
@@ -82,7 +82,7 @@ class JobsAndBatchesTest extends PageTest {
 
         // when it is removed
         button("Remove").click();
-        button("Remove it").click();
+        button("Remove job").click();
 
         // then
         assertThat(page.getByText("Job 'frequent' not found.")).isVisible();
@@ -95,7 +95,7 @@ class JobsAndBatchesTest extends PageTest {
         createJob("once", EVERY_SECOND.replace("R//", "R1//") + ",\"command\":\"true\"");
         up.await("it ran", () -> !history("once").isEmpty());
         page.navigate(up.url() + "/#/jobs/once");
-        assertThat(page.getByText("Its last slot has passed")).isVisible();
+        assertThat(page.getByText("The schedule has ended")).isVisible();
         assertThat(button("Resume once")).hasCount(0);
 
         // when
@@ -112,16 +112,16 @@ class JobsAndBatchesTest extends PageTest {
         createBatch("halved", 4, "test -f %s || test $MOORAGE_INDEX -lt 2".formatted(mended));
         up.await("it is over", () -> batch("halved").path("state").asText().equals("failed"));
         page.navigate(up.url() + "/#/batches/halved");
-        assertThat(page.getByTestId("progress")).containsText("4 of 4 ended, 2 failed");
+        assertThat(page.getByTestId("progress")).containsText("4 of 4 done, 2 failed");
         assertThat(page.getByText("Task 3 exited with code 1")).isVisible();
         var before = taskIds("halved");
 
         // when
         Files.createFile(mended);
-        button("Retry what failed of halved").click();
+        button("Retry failed tasks of halved").click();
 
         // then
-        assertThat(page.getByTestId("progress")).containsText("4 of 4 ended, over since");
+        assertThat(page.getByTestId("progress")).containsText("4 of 4 done, finished");
         assertThat(batch("halved").path("succeeded").asInt()).isEqualTo(4);
         var after = taskIds("halved");
         assertThat(after.subList(0, 2)).as("what had succeeded").isEqualTo(before.subList(0, 2));
@@ -134,9 +134,9 @@ class JobsAndBatchesTest extends PageTest {
         createBatch("endless", 3, "echo begun; sleep 3600");
         page.navigate(up.url() + "/#/batches");
         link("endless").click();
-        assertThat(page.getByTestId("progress")).containsText("0 of 3 ended, 3 under way");
+        assertThat(page.getByTestId("progress")).containsText("0 of 3 done, 3 active");
         assertThat(page.getByRole(AriaRole.PROGRESSBAR)).hasAttribute("aria-valuenow", "0");
-        button("Under way").click();
+        button("Active").click();
         button("Output of task 1").click();
         assertThat(page.getByTestId("tail")).containsText("begun");
 
@@ -145,11 +145,11 @@ class JobsAndBatchesTest extends PageTest {
         assertThat(batch("endless").path("live").asInt())
                 .as("before it is confirmed")
                 .isEqualTo(3);
-        button("Cancel it").click();
+        button("Cancel batch").click();
 
         // then
         up.await("it is gone", () -> !batch("endless").has("id"));
-        assertThat(page.getByText("There is no job 'endless'")).isVisible();
+        assertThat(page.getByText("Job 'endless' does not exist")).isVisible();
     }
 
     @Test
@@ -169,7 +169,7 @@ class JobsAndBatchesTest extends PageTest {
 
         // then
         assertThat(row("torn.zip")).containsText("failed");
-        assertThat(row("torn.zip").getByTestId("reason")).containsText("cannot be loaded");
+        assertThat(row("torn.zip").getByTestId("reason")).containsText("Cannot load plugin");
         assertThat(cron).containsText("running");
 
         // when

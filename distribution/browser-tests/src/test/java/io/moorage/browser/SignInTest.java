@@ -25,20 +25,20 @@ class SignInTest extends PageTest {
         // given
         var token = up.token();
         page.navigate(up.url());
-        assertThat(heading("Who are you?")).isVisible();
+        assertThat(heading("Authentication required")).isVisible();
 
         // when
         signIn("moor1.nobody.s");
 
         // then
-        assertThat(heading("Who are you?")).isVisible();
+        assertThat(heading("Authentication required")).isVisible();
 
         // when
         signIn(token);
 
         // then
         assertThat(page.getByTestId("connection")).hasText("live");
-        assertThat(heading("Who are you?")).not().isVisible();
+        assertThat(heading("Authentication required")).not().isVisible();
         Assertions.assertThat(page.url()).doesNotContain(token);
         Assertions.assertThat(page.context().cookies()).isEmpty();
 
@@ -52,6 +52,6 @@ class SignInTest extends PageTest {
         button("Sign out").click();
 
         // then
-        assertThat(heading("Who are you?")).isVisible();
+        assertThat(heading("Authentication required")).isVisible();
     }
 }

@@ -53,7 +53,7 @@ class UserInterfaceTest extends PageTest {
         button("Create").click();
 
         // then
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("not JSON");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Invalid JSON");
 
         // when
         page.getByRole(AriaRole.TEXTBOX).fill("{\"id\": \"/refused\", \"cmd\": \"sleep 1\", \"instances\": -1}");
@@ -83,8 +83,8 @@ class UserInterfaceTest extends PageTest {
     void shouldShowThatChangesGoIntoTheRing() throws IOException {
         // given
         page.navigate(up.url());
-        var ring = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Ring of changes"));
-        assertThat(ring).containsText("nothing behind");
+        var ring = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Change feed"));
+        assertThat(ring).containsText("up to date");
         var before = ring.textContent();
 
         // when
@@ -92,7 +92,7 @@ class UserInterfaceTest extends PageTest {
 
         // then
         assertThat(ring).not().hasText(before);
-        assertThat(ring).containsText("nothing behind, 0 followers");
+        assertThat(ring).containsText("up to date, 0 followers");
         assertThat(up.running("/in-the-ring", 1)).hasSize(1);
     }
 
@@ -121,7 +121,7 @@ class UserInterfaceTest extends PageTest {
         // when
         button("Kill " + before).click();
         assertThat(up.running("/killed", 1)).as("before it is confirmed").contains(before);
-        button("Kill it").click();
+        button("Kill task").click();
 
         // then
         assertThat(button("Kill " + before)).hasCount(0);
@@ -137,13 +137,13 @@ class UserInterfaceTest extends PageTest {
         button("Explain /too-big").click();
 
         // then
-        var why = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Why it waits"));
+        var why = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Scheduling explanation"));
         assertThat(why).containsText("agent-too-small");
-        assertThat(why).containsText("To change it: ask for at most");
+        assertThat(why).containsText("To fix: request at most");
 
         // when
         button("Remove").click();
-        button("Remove it").click();
+        button("Remove service").click();
 
         // then
         up.await("the app is gone", () -> !up.has("/too-big"));
@@ -171,7 +171,7 @@ class UserInterfaceTest extends PageTest {
         page.keyboard().press("Enter");
 
         // then
-        assertThat(page.getByText("There is no such service")).isVisible();
+        assertThat(page.getByText("Service not found")).isVisible();
         up.await("the app is gone", () -> !up.has("/removed"));
     }
 
@@ -237,7 +237,7 @@ class UserInterfaceTest extends PageTest {
         page.getByLabel("Instances").fill("0");
         button("Scale").click();
         assertThat(page.getByTestId("outcome")).containsText("deployment");
-        button("End that deployment and do it").click();
+        button("Override the deployment").click();
 
         // then
         assertThat(why).hasCount(0);
@@ -253,7 +253,7 @@ class UserInterfaceTest extends PageTest {
                 {"id": "/failed", "cpus": 0.05, "mem": 16, "cmd": "echo my last words; exit 3", "backoffSeconds": 1800, "maxLaunchDelaySeconds": 3600}
                 """);
         assertThat(page.getByTestId("why")).containsText("exited with code 3");
-        assertThat(page.getByTestId("why")).containsText("The next try is in 2");
+        assertThat(page.getByTestId("why")).containsText("The next attempt is in 2");
 
         // when
         page.getByRole(AriaRole.BUTTON)
@@ -266,7 +266,7 @@ class UserInterfaceTest extends PageTest {
 
         // when
         button("Remove").click();
-        button("Remove it").click();
+        button("Remove service").click();
 
         // then
         up.await("the app is gone", () -> !up.has("/failed"));

@@ -78,7 +78,7 @@ class ArchiveTest {
         var down = moorage.moor("down", "--purge");
 
         // then
-        assertThat(down.output()).contains("Ended 2 tasks.");
+        assertThat(down.output()).contains("Killed 2 tasks.");
         assertThat(moorage.content()).isEqualTo(before);
     }
 

@@ -77,8 +77,8 @@ class ClusterOfHostsTest {
                 "--http",
                 eastern + ":5051");
         var west = start("west", "west", "agent", "join", token, "--hostname", "west", "--ip", CabledHosts.address(1));
-        awaitOutput(east, "The agent listens");
-        awaitOutput(west, "The agent listens");
+        awaitOutput(east, "Agent listening");
+        awaitOutput(west, "Agent listening");
 
         // when
         ask("token", "token", "create", "operator", "--save", "--secret", secret.toString());
@@ -103,7 +103,7 @@ class ClusterOfHostsTest {
 
         // when
         var refused = new LinkedHashMap<String, MoorProcess>();
-        refused.put("is not whom the certificate names", thief());
+        refused.put("does not match certificate", thief());
         refused.put(
                 "expired at", withIdentity("expired", Authority.of(ClusterSecret.read(secret)), Duration.ofDays(100)));
         refused.put(
@@ -117,7 +117,7 @@ class ClusterOfHostsTest {
             assertThat(one.getValue().output()).contains(one.getKey());
         }
         assertThat(master.output())
-                .contains("is not whom the certificate names", "from another cluster", "No certificate was shown");
+                .contains("does not match certificate", "from another cluster", "No certificate was shown");
         assertThat(east.alive()).isTrue();
     }
 

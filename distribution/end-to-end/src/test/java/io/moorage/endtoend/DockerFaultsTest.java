@@ -77,7 +77,7 @@ class DockerFaultsTest {
         // when
         network.pauseMaster();
         for (String agent : OneNetwork.AGENTS) {
-            network.awaitLog(agent, "The master said nothing for");
+            network.awaitLog(agent, "No message received from the master for");
         }
         network.unpauseMaster();
         network.await("all are back", () -> network.ready(2));

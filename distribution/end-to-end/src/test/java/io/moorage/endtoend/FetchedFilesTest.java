@@ -52,7 +52,7 @@ class FetchedFilesTest {
                     () -> Optional.of(machine.json("/v2/apps/none")
                                     .at("/app/lastTaskFailure/message")
                                     .asText())
-                            .filter(message -> message.contains("'/no/such/file' cannot be fetched")));
+                            .filter(message -> message.contains("failed to fetch '/no/such/file'")));
         }
     }
 

@@ -68,7 +68,7 @@ class FullDiskTest {
         // then
         assertThat(confirmed).isBetween(1, APPS_MAX - 1);
         assertThat(master.exitCode()).isEqualTo(1);
-        assertThat(master.output()).contains("Check the disk's space");
+        assertThat(master.output()).contains("Check disk space");
 
         // and when
         Files.delete(disk.resolve("other"));

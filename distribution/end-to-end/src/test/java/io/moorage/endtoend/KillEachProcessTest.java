@@ -140,7 +140,7 @@ class KillEachProcessTest {
         machine.process(SLEEP).destroyForcibly();
         assertThat(machine.running("sleeper", task).path("id").asText()).isNotEqualTo(task);
         assertThat(machine.lastFailure("sleeper", task).path("message").asText())
-                .startsWith("Nobody saw");
+                .startsWith("The exit status of the command is unknown");
     }
 
     private Optional<Long> keeperOtherThan(long pid) {

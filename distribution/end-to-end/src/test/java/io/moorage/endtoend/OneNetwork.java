@@ -82,7 +82,7 @@ final class OneNetwork {
                         "--max-agent-ping-timeouts",
                         String.valueOf(Math.max(PINGS_MISSED_MAX, reregisterSeconds)))
                 .withExposedPorts(PORT)
-                .waitingFor(Wait.forLogMessage(".*The master listens on.*", 1));
+                .waitingFor(Wait.forLogMessage(".*Master listening on.*", 1));
     }
 
     private GenericContainer<?> newAgent(String name) {
@@ -100,7 +100,7 @@ final class OneNetwork {
                         "cpus:2;mem:512",
                         "--master-silence",
                         SILENCE_SECONDS)
-                .waitingFor(Wait.forLogMessage(".*The agent listens on.*", 1));
+                .waitingFor(Wait.forLogMessage(".*Agent listening on.*", 1));
     }
 
     private GenericContainer<?> container(String name, String... command) {

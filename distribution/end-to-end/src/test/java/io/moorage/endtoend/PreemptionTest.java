@@ -135,7 +135,7 @@ class PreemptionTest {
                 SchedulerEvent.Update.class, update -> update.status().state() == TaskState.TASK_KILLED);
         assertThat(killed.status().reason()).contains(StatusReason.CONTAINER_PREEMPTED);
         assertThat(killed.status().message())
-                .startsWith("Preempted for role 'high' of priority 0, which lacks 1 cpus of its guarantee");
+                .startsWith("Preempted for role 'high' (priority 0), which is 1 cpus short of its guarantee");
 
         // and
         var freed = high.offer(made -> made.resources().units("cpus") == 1);

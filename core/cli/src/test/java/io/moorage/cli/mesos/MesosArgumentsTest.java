@@ -78,7 +78,7 @@ class MesosArgumentsTest {
                         "--credentials=/etc/mesos/credentials",
                         "--insecure-listen");
         assertThat(errors.toString(StandardCharsets.UTF_8))
-                .isEqualToIgnoringNewLines("moor: --registry means nothing here: decisions are always kept on disk.\n");
+                .isEqualToIgnoringNewLines("moor: ignoring --registry: the registry is always stored on disk.\n");
     }
 
     @Test
@@ -131,16 +131,16 @@ class MesosArgumentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    master | --authorizers=external         | Modules of Mesos are machine code
-                    master | --modules=file:///m.json       | plugins take their place
-                    agent  | --credential=hunter2           | ask agents nothing
-                    master | --authenticate_frameworks      | over HTTP alone
-                    master | --no_such_flag=1               | none of Mesos'
-                    master | --offer_timeout=soon           | is no time
+                    master | --authorizers=external         | Native Mesos modules are not supported
+                    master | --modules=file:///m.json       | use plugins
+                    agent  | --credential=hunter2           | do not use SASL
+                    master | --authenticate_frameworks      | only over HTTP
+                    master | --no_such_flag=1               | nor a recognized Mesos flag
+                    master | --offer_timeout=soon           | is not a valid duration
                     agent  | --master=zk://h:2181/mesos     | --master=HOST:5050
                     agent  | --isolation=cgroups/mem,gpu/nvidia | there are no other isolators
                     agent  | --containerizers=external      | mesos and docker
-                    agent  | --resources=file:///no/such    | cannot be read
+                    agent  | --resources=file:///no/such    | Cannot read file
                     """)
     void shouldRefuseWhatThereIsNot(String verb, String argument, String sentence) {
         assertThatThrownBy(() -> translated(verb, argument))
