@@ -44,7 +44,7 @@ class NamesTest {
     void shouldRefuseARoleThatIsNoPath(String value) {
         assertThatThrownBy(() -> new Role(value))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is not legal");
+                .hasMessageContaining("is invalid");
     }
 
     @Test

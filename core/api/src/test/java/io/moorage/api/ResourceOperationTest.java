@@ -142,7 +142,7 @@ class ResourceOperationTest {
         assertThat(new Reserve(Optional.of(eu), eu).problem(twice))
                 .as("as it is")
                 .isEmpty();
-        refuses(new Reserve(Optional.of(eu), db), pool, "Cannot reserve: it takes cpus(reservations: [(DYNAMIC,web)");
+        refuses(new Reserve(Optional.of(eu), db), pool, "Cannot reserve: the operation requires cpus(reservations: [(DYNAMIC,web)");
     }
 
     @Test
@@ -152,14 +152,14 @@ class ResourceOperationTest {
         var volume = Resources.NONE.with(disk(RESERVED.on(Optional.of(DATA), false), 20));
         var disk = Resources.of(0, 0, 20).reserve(Reservation.dynamic(WEB, Optional.empty()));
         var fixed = Resources.of(0, 0, 20).reserve(Reservation.fixed(WEB));
-        refuses(new Reserve(Optional.of(Resources.NONE), web), pool, "Cannot reserve nothing");
+        refuses(new Reserve(Optional.of(Resources.NONE), web), pool, "Cannot reserve: no resources were specified");
         refuses(new Reserve(Optional.of(web.plus(db)), dynamic(2)), pool, "together: they differ");
         refuses(new Reserve(Optional.of(dynamic(2)), web.plus(db)), pool, "together: they differ");
         refuses(new Reserve(Optional.of(web), dynamic(2)), pool, "only dynamic reservations can change");
-        refuses(new Reserve(Optional.of(fixed), disk), pool, "with the same static reservation");
-        refuses(new Reserve(Optional.of(disk), fixed), pool, "with the same static reservation");
+        refuses(new Reserve(Optional.of(fixed), disk), pool, "and the same static reservation");
+        refuses(new Reserve(Optional.of(disk), fixed), pool, "and the same static reservation");
         refuses(new Reserve(Optional.of(volume), disk), pool, "it is a persistent volume. Destroy the volume first.");
-        refuses(new Reserve(Optional.of(web), Resources.of(1, 0, 0)), pool, "not a dynamic one");
+        refuses(new Reserve(Optional.of(web), Resources.of(1, 0, 0)), pool, "is not dynamic");
     }
 
     @Test
@@ -177,7 +177,7 @@ class ResourceOperationTest {
         var created = agent.apply(new Create(Resources.NONE.with(disk(volume, 100))));
         assertThat(created).isEqualTo(Resources.NONE.with(disk(volume, 100)));
         assertThat(new Grow(disk(volume, 100), Scalar.of(1)).problem(created).orElseThrow())
-                .contains("taken whole");
+                .contains("cannot be divided");
     }
 
     @Test
@@ -194,7 +194,7 @@ class ResourceOperationTest {
         assertThat(once.contains(once.plus(once))).isFalse();
         assertThat(thrice.minus(once)).isEqualTo(once.plus(once));
         assertThat(thrice.scalars()).isEqualTo(Resources.of(0, 0, 30));
-        assertThat(new Destroy(once).problem(thrice).orElseThrow()).contains("held more often");
+        assertThat(new Destroy(once).problem(thrice).orElseThrow()).contains("still in use");
         assertThat(thrice.apply(new Destroy(thrice))).isEqualTo(Resources.NONE.with(disk(RESERVED, 30)));
     }
 
@@ -215,22 +215,22 @@ class ResourceOperationTest {
         var shared = disk(RESERVED.on(Optional.of(DATA), true), 20);
         var created = pool.apply(new Create(Resources.NONE.with(volume)));
         var other = disk(RESERVED.on(Optional.of(DATA), false), 5);
-        refuses(new Reserve(Resources.NONE), pool, "Cannot reserve nothing");
-        refuses(new Reserve(Resources.of(1, 0, 0)), pool, "not a dynamic one");
-        refuses(new Reserve(dynamic(5)), pool, "Cannot reserve: it takes cpus:5, but there is only cpus:4");
-        refuses(new Unreserve(Resources.NONE.with(disk(RESERVED, 50))), pool, "Static ones are an agent's own");
-        refuses(new Unreserve(dynamic(1)), pool, "Cannot unreserve: it takes");
-        refuses(new Create(Resources.NONE.with(disk(RESERVED, 1))), pool, "it is no persistent volume");
-        refuses(new Create(Resources.NONE.with(other)), created, "a volume of that persistence id and role is there");
+        refuses(new Reserve(Resources.NONE), pool, "Cannot reserve: no resources were specified");
+        refuses(new Reserve(Resources.of(1, 0, 0)), pool, "is not dynamic");
+        refuses(new Reserve(dynamic(5)), pool, "Cannot reserve: the operation requires cpus:5, but cpus:4");
+        refuses(new Unreserve(Resources.NONE.with(disk(RESERVED, 50))), pool, "are configured on the agent");
+        refuses(new Unreserve(dynamic(1)), pool, "Cannot unreserve: the operation requires");
+        refuses(new Create(Resources.NONE.with(disk(RESERVED, 1))), pool, "it is not a persistent volume");
+        refuses(new Create(Resources.NONE.with(other)), created, "with that persistence id and role already exists");
         refuses(new Create(Resources.NONE.with(disk(ResourceKind.of(DATA), 1))), pool, "needs reserved disk");
-        refuses(new Create(Resources.NONE.with(disk(volume.kind(), 51))), pool, "Cannot create: it takes");
-        refuses(new Destroy(Resources.NONE.with(volume)), pool, "Cannot destroy: it takes");
-        refuses(new Grow(shared, Scalar.of(1)), pool, "not shared changes its size");
-        refuses(new Grow(volume, Scalar.of(0)), created, "more than nothing");
-        refuses(new Grow(volume, Scalar.of(31)), created, "Cannot grow: it takes");
+        refuses(new Create(Resources.NONE.with(disk(volume.kind(), 51))), pool, "Cannot create: the operation requires");
+        refuses(new Destroy(Resources.NONE.with(volume)), pool, "Cannot destroy: the operation requires");
+        refuses(new Grow(shared, Scalar.of(1)), pool, "not shared can be resized");
+        refuses(new Grow(volume, Scalar.of(0)), created, "a positive amount");
+        refuses(new Grow(volume, Scalar.of(31)), created, "Cannot grow: the operation requires");
         refuses(new Shrink(volume, Scalar.of(20)), created, "nothing would be left");
-        refuses(new Shrink(volume, Scalar.of(-1)), created, "more than nothing");
-        assertThatThrownBy(() -> pool.apply(new Reserve(dynamic(5)))).hasMessageContaining("An operation needs cpus:5");
+        refuses(new Shrink(volume, Scalar.of(-1)), created, "a positive amount");
+        assertThatThrownBy(() -> pool.apply(new Reserve(dynamic(5)))).hasMessageContaining("operation requires cpus:5");
     }
 
     private static void refuses(ResourceOperation operation, Resources pool, String sentence) {

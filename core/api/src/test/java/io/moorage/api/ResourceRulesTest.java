@@ -28,10 +28,10 @@ class ResourceRulesTest {
 
     static Stream<Arguments> wrong() {
         return Stream.of(
-                arguments("its name must be of letters", cpus("café", 1, ResourceKind.PLAIN)),
-                arguments("its name must be of letters", cpus("", 1, ResourceKind.PLAIN)),
-                arguments("gpus are whole ones", cpus("gpus", 1.5, ResourceKind.PLAIN)),
-                arguments("it is more than 9.0E12", Resource.of("x", new Scalar(Long.MAX_VALUE), ResourceKind.PLAIN)),
+                arguments("its name must contain only letters", cpus("café", 1, ResourceKind.PLAIN)),
+                arguments("its name must contain only letters", cpus("", 1, ResourceKind.PLAIN)),
+                arguments("gpus must be a whole number", cpus("gpus", 1.5, ResourceKind.PLAIN)),
+                arguments("amount exceeds 9.0E12", Resource.of("x", new Scalar(Long.MAX_VALUE), ResourceKind.PLAIN)),
                 arguments(
                         "does not refine the one for role 'web'",
                         cpus("cpus", 1, ResourceKind.reserved(WEB, dynamic("webby")))),
@@ -44,15 +44,15 @@ class ResourceRulesTest {
                 arguments(
                         "only its first reservation may be static",
                         cpus("cpus", 1, ResourceKind.reserved(WEB, Reservation.fixed(new Role("web/eu"))))),
-                arguments("only an amount of 'disk'", cpus("mem", 1, ResourceKind.of(mount()))),
+                arguments("only a scalar 'disk'", cpus("mem", 1, ResourceKind.of(mount()))),
                 arguments(
-                        "its disk says nothing",
+                        "its disk info is empty",
                         cpus(
                                 "disk",
                                 1,
                                 ResourceKind.of(new Disk(Optional.empty(), Optional.empty(), Optional.empty())))),
                 arguments(
-                        "a volume and its persistence come together",
+                        "'volume' and 'persistence' must be set together",
                         cpus(
                                 "disk",
                                 1,
@@ -66,7 +66,7 @@ class ResourceRulesTest {
                         "only a persistent volume can be shared",
                         cpus("cpus", 1, new ResourceKind(List.of(WEB), Optional.empty(), true, false))),
                 arguments(
-                        "a volume that is not shared is held once",
+                        "a volume that is not shared can be listed only once",
                         new Resource(
                                 "disk", Scalar.of(1), on(volume("id", PATH)).kind(), 2)),
                 arguments(
@@ -110,7 +110,7 @@ class ResourceRulesTest {
 
         // when, then
         assertThat(ResourceRules.problem(Resources.of(List.of(small, large))).orElseThrow())
-                .contains("Persistence id and role 'id' of 'web' are those of two volumes");
+                .contains("Two volumes have the same persistence id and role ('id' of 'web')");
     }
 
     @Test
@@ -134,7 +134,7 @@ class ResourceRulesTest {
         // when, then
         assertThat(ResourceRules.taskProblem(Resources.of(1, 1, 1).with(revocable))
                         .orElseThrow())
-                .contains("'cpus' is asked for both");
+                .contains("'cpus' is requested as both");
         assertThat(ResourceRules.taskProblem(Resources.of(0, 1, 1).with(revocable)))
                 .isEmpty();
     }
@@ -142,17 +142,17 @@ class ResourceRulesTest {
     @Test
     void shouldRefuseWhatCannotBeAResource() {
         var mount = ResourceKind.of(mount());
-        assertThatThrownBy(() -> cpus("cpus", 1e308, ResourceKind.PLAIN)).hasMessageContaining("lies between");
+        assertThatThrownBy(() -> cpus("cpus", 1e308, ResourceKind.PLAIN)).hasMessageContaining("must be between");
         assertThatThrownBy(() -> cpus("cpus", Double.NaN, ResourceKind.PLAIN)).hasMessageContaining("NaN");
         assertThatThrownBy(() -> cpus("cpus", -1, ResourceKind.reserved(WEB))).hasMessageContaining("negative");
         assertThatThrownBy(() -> new Resource("cpus", Scalar.of(1), ResourceKind.PLAIN, 2))
-                .hasMessageContaining("counted 2 times");
-        assertThatThrownBy(() -> Resource.of("disk", Ranges.of(1, 2), mount)).hasMessageContaining("taken whole");
-        assertThatThrownBy(() -> Reservation.fixed(Role.DEFAULT)).hasMessageContaining("'*' is everybody's");
-        assertThatThrownBy(() -> ResourceKind.PLAIN.pop()).hasMessageContaining("there is none");
+                .hasMessageContaining("invalid count of 2");
+        assertThatThrownBy(() -> Resource.of("disk", Ranges.of(1, 2), mount)).hasMessageContaining("cannot be divided");
+        assertThatThrownBy(() -> Reservation.fixed(Role.DEFAULT)).hasMessageContaining("reserve resources for '*'");
+        assertThatThrownBy(() -> ResourceKind.PLAIN.pop()).hasMessageContaining("has no reservation");
         assertThatThrownBy(() -> Resources.of(1, 1, 1)
                         .with(Resource.of("cpus", new Items(new TreeSet<>(List.of("a"))), ResourceKind.reserved(WEB))))
-                .hasMessageContaining("'cpus' has two shapes");
+                .hasMessageContaining("'cpus' has two value types");
         assertThat(cpus("cpus", -0.0, ResourceKind.PLAIN).value()).isEqualTo(Scalar.of(0));
         assertThat(Resources.NONE.with(cpus("cpus", -0.0, ResourceKind.reserved(WEB))))
                 .isEqualTo(Resources.NONE);

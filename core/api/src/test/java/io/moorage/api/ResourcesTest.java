@@ -91,7 +91,7 @@ class ResourcesTest {
         assertThatThrownBy(() -> Resources.of(-0.001, 0, 0)).hasMessageContaining("must not be negative");
         assertThatThrownBy(() -> Resources.of(Double.NaN, 0, 0)).hasMessageContaining("NaN");
         assertThatThrownBy(() -> Resources.of(Double.POSITIVE_INFINITY, 0, 0)).hasMessageContaining("Infinity");
-        assertThatThrownBy(() -> Resources.of(9.1e12, 0, 0)).hasMessageContaining("lies between");
+        assertThatThrownBy(() -> Resources.of(9.1e12, 0, 0)).hasMessageContaining("must be between");
         assertThatThrownBy(() -> Resources.NONE.with("rack", new Text("r1"))).hasMessageContaining("only attributes");
     }
 
@@ -100,7 +100,7 @@ class ResourcesTest {
         var two = Resources.of(2, 0, 0);
 
         assertThatThrownBy(() -> two.minus(Resources.of(2.001, 0, 0))).hasMessageContaining("must not be negative");
-        assertThatThrownBy(() -> two.minus(Resources.of(0, 1, 0))).hasMessageContaining("taken from nothing");
+        assertThatThrownBy(() -> two.minus(Resources.of(0, 1, 0))).hasMessageContaining("subtract 1 from 0");
     }
 
     /** A framework may write anything into a task: containment answers, and does not throw. */
@@ -115,7 +115,7 @@ class ResourcesTest {
         assertThat(offered.contains(Resources.of(Map.of(Resources.CPUS, Ranges.of(1, 2)))))
                 .isFalse();
         assertThatThrownBy(() -> offered.plus(Resources.of(Map.of(Resources.CPUS, Ranges.of(1, 2)))))
-                .hasMessageContaining("two shapes");
+                .hasMessageContaining("two value types");
     }
 
     @Test
@@ -140,8 +140,8 @@ class ResourcesTest {
 
     @Test
     void shouldRefuseRangesThatAreNone() {
-        assertThatThrownBy(() -> new Range(5, 4)).hasMessageContaining("from 5 to 4");
-        assertThatThrownBy(() -> new Range(-1, 4)).hasMessageContaining("from -1");
+        assertThatThrownBy(() -> new Range(5, 4)).hasMessageContaining("got 5 to 4");
+        assertThatThrownBy(() -> new Range(-1, 4)).hasMessageContaining("got -1");
         assertThatThrownBy(() -> new Range(0, Integer.MAX_VALUE + 1L)).hasMessageContaining("2147483648");
         assertThat(new Range(0, Integer.MAX_VALUE).count()).isEqualTo(Integer.MAX_VALUE + 1L);
     }

@@ -115,7 +115,7 @@ class BinPackingAllocatorTest {
         assertThat(wanting).isEmpty();
         assertThat(answering).hasValueSatisfying(reason -> {
             assertThat(reason.untilAnswered()).isTrue();
-            assertThat(reason.sentence()).contains("'f1'", "has answered the 1 that it has in role 'web'");
+            assertThat(reason.sentence()).contains("'f1'", "responds to its outstanding offers (1) in role 'web'");
         });
     }
 

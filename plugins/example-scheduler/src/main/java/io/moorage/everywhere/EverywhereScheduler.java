@@ -194,7 +194,7 @@ final class EverywhereScheduler implements Scheduler {
                 jobs.remove(name);
                 calls.add(new Delete("job:" + name));
                 end(name, calls);
-                yield answer(200, "Job '" + name + "' was deleted."); // sent after the commit
+                yield answer(200, "Job '" + name + "' was deleted."); // every response is sent after the commit
             }
             default -> answer(405, "Method not allowed. Use GET to list jobs, or GET, PUT or DELETE with a job name.");
         };

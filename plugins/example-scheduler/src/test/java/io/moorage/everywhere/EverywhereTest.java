@@ -201,21 +201,21 @@ class EverywhereTest {
         cluster.settle();
 
         // then
-        assertThat(state(cluster, small)).startsWith("waits: needs cpus:0.5; mem:64, offered are cpus:0.25;");
+        assertThat(state(cluster, small)).startsWith("waits: needs cpus:0.5; mem:64, but the offer has cpus:0.25;");
         assertThat(cluster.tasks()).hasSize(2);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     PUT    | /logs      | {"command":" "}                | 400 | needs a command
-                    PUT    | /logs      | {"command":"x","cpus":0}       | 400 | more than 0 cpus
-                    PUT    | /logs      | {"command":"x","cpus":1e300,"mem":1} | 400 | A scalar lies between
+                    PUT    | /logs      | {"command":"x","cpus":0}       | 400 | positive values for cpus
+                    PUT    | /logs      | {"command":"x","cpus":1e300,"mem":1} | 400 | A scalar must be between
                     PUT    | /logs      | {"command":"x","cpus":1,"mem":1,"cpu":1} | 400 | Unrecognized field
                     PUT    | /logs      | {"command":                    | 400 | Unexpected end-of-input
                     PUT    | /logs      | null                           | 400 | needs a command
-                    PUT    | /lo/gs     | {"command":"x"}                | 400 | A name has 1 to 63 of the characters
-                    PUT    | ``         | {"command":"x"}                | 405 | GET lists the jobs
-                    POST   | /logs      | {}                             | 405 | GET lists the jobs
+                    PUT    | /lo/gs     | {"command":"x"}                | 400 | name must have 1 to 63 characters
+                    PUT    | ``         | {"command":"x"}                | 405 | Use GET to list jobs
+                    POST   | /logs      | {}                             | 405 | Use GET to list jobs
                     GET    | /logs      | ``                             | 404 | There is no job 'logs'.
                     DELETE | /logs      | ``                             | 404 | There is no job 'logs'.
                     """)

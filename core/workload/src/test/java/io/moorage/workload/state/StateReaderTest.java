@@ -46,7 +46,7 @@ class StateReaderTest {
     void shouldRefuseANewerVersionWithASentence() {
         assertThatThrownBy(() -> read("{\"v\":3,\"name\":\"a\"}"))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("Record 'key-0' has version 3, this plugin reads up to 2.");
+                .hasMessageContaining("Record 'key-0' has version 3, but this plugin reads up to version 2.");
     }
 
     @Test
@@ -67,7 +67,7 @@ class StateReaderTest {
             assertThat(StoredJson.number(back, "count")).isEqualTo(7);
             assertThat(StoredJson.time(back, "at")).isEqualTo(at);
             assertThat(StoredJson.optionalTime(back, "never")).isEmpty();
-            assertThatThrownBy(() -> StoredJson.time(back, "never")).hasMessage("'never' is absent");
+            assertThatThrownBy(() -> StoredJson.time(back, "never")).hasMessage("'never' is missing");
             read.put(key, "seen");
         });
         assertThat(read).containsKey("key");

@@ -117,7 +117,7 @@ class AllocatorContractTest {
 
         // when, then
         assertThatThrownBy(() -> new AllocatorChecks(() -> allocator).neverFaulty(PlanFault.OTHERS_RESERVATION))
-                .hasMessageContaining("reserved to another role");
+                .hasMessageContaining("reserved for another role");
     }
 
     @Test
@@ -132,7 +132,7 @@ class AllocatorContractTest {
 
         // when, then
         assertThatThrownBy(() -> new AllocatorChecks(() -> allocator).samePlan())
-                .hasMessageContaining("unequal plans");
+                .hasMessageContaining("different plans");
     }
 
     @Test
@@ -147,19 +147,19 @@ class AllocatorContractTest {
 
         // when, then
         assertThatThrownBy(() -> new AllocatorChecks(() -> allocator).samePlan())
-                .hasMessageContaining("unequal plans");
+                .hasMessageContaining("different plans");
     }
 
     @Test
     void shouldSeeOneThatHasAFavourite() {
         assertThatThrownBy(() -> new AllocatorChecks(() -> AllocatorContractTest::greedy).nobodyStarves())
-                .hasMessageContaining("starves");
+                .hasMessageContaining("is starved");
     }
 
     @Test
     void shouldSeeOneThatGrantsNothing() {
         assertThatThrownBy(() -> new AllocatorChecks(() -> snapshot -> List.of()).nobodyStarves())
-                .hasMessageContaining("starves");
+                .hasMessageContaining("is starved");
     }
 
     @Test
@@ -179,7 +179,7 @@ class AllocatorContractTest {
 
         // when, then
         assertThatThrownBy(() -> new AllocatorChecks(() -> allocator).reasonsHold())
-                .hasMessageContaining("gets nothing then")
+                .hasMessageContaining("received nothing after responding")
                 .hasMessageContaining("soon");
     }
 

@@ -56,26 +56,26 @@ class SimulatedClusterTest {
             cluster.get("/each");
         };
         return Stream.of(
-                Arguments.of(Mistake.FORGETS_WHERE_IT_RUNS, waits, "Each agent shall run 1 tasks, but east runs 3"),
-                Arguments.of(Mistake.USES_AN_ID_TWICE, settles, "Task 'only' is launched twice."),
-                Arguments.of(Mistake.PUTS_NOTHING, settles, "is launched, but nothing that was put names it"),
-                Arguments.of(Mistake.PUTS_BUT_DOES_NOT_READ, restarts, "Each agent shall run 1 tasks, but east runs 2"),
+                Arguments.of(Mistake.FORGETS_WHERE_IT_RUNS, waits, "Expected each agent to run 1 task, but east runs 3"),
+                Arguments.of(Mistake.USES_AN_ID_TWICE, settles, "Task 'only' was launched twice."),
+                Arguments.of(Mistake.PUTS_NOTHING, settles, "was launched but is missing from the stored state"),
+                Arguments.of(Mistake.PUTS_BUT_DOES_NOT_READ, restarts, "Expected each agent to run 1 task, but east runs 2"),
                 Arguments.of(
                         Mistake.ANSWERS_NO_OFFER,
                         settles,
-                        "with cpus:4; disk:10240; mem:4096; ports:[31000-31999] has had no answer for PT10S"),
-                Arguments.of(Mistake.ANSWERS_AN_OFFER_TWICE, settles, "it was answered before or never made"),
+                        "with cpus:4; disk:10240; mem:4096; ports:[31000-31999] has been outstanding for PT10S"),
+                Arguments.of(Mistake.ANSWERS_AN_OFFER_TWICE, settles, "is unknown or was already accepted or declined"),
                 Arguments.of(
                         Mistake.ASKS_TOO_MUCH,
                         settles,
-                        "needs cpus:400; mem:64, but of the offers that are accepted for it cpus:4;"),
+                        "needs cpus:400; mem:64, but the accepted offers have cpus:4;"),
                 Arguments.of(Mistake.ACKNOWLEDGES_NOTHING, settles, "has not been acknowledged for PT10S"),
                 Arguments.of(
                         Mistake.GIVES_UP_WHAT_IS_OUT_OF_REACH,
                         loses,
-                        "on west] run, but nothing that the scheduler has put names them"),
+                        "on west] are missing from the stored state"),
                 Arguments.of(
-                        Mistake.DELETES_NOTHING, fails, "have ended, but what the scheduler has put still names them"),
+                        Mistake.DELETES_NOTHING, fails, "are still in the stored state"),
                 Arguments.of(Mistake.THROWS, asks, "IllegalStateException: a mistake"));
     }
 
@@ -93,7 +93,7 @@ class SimulatedClusterTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining(found)
                 .hasMessageContaining("Seed 1 at 2026-01-01T00:0")
-                .hasMessageContaining("scheduler hears Offers: ");
+                .hasMessageContaining("scheduler receives Offers: ");
     }
 
     @Test
@@ -106,7 +106,7 @@ class SimulatedClusterTest {
                         assertThat(cluster).runsOnEachAgent(1);
                     }
                 })
-                .hasMessageContaining("Each agent shall run 1 tasks, but east runs 2");
+                .hasMessageContaining("Expected each agent to run 1 task, but east runs 2");
     }
 
     @Test
@@ -195,6 +195,6 @@ class SimulatedClusterTest {
     @Test
     void shouldRefuseASecondAgentOfOneName() {
         assertThatThrownBy(() -> cluster(Mistake.NONE).addAgent("east"))
-                .hasMessage("There is an agent 'east' already.");
+                .hasMessage("Agent 'east' already exists.");
     }
 }
