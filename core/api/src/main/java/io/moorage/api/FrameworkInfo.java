@@ -40,7 +40,8 @@ public record FrameworkInfo(
         boolean mayHaveNone = capabilities.contains(FrameworkCapability.MULTI_ROLE);
         if (roles.isEmpty() && !mayHaveNone || Set.copyOf(roles).size() != roles.size()) {
             throw new IllegalArgumentException(
-                    "Framework '%s' must have at least one role and no duplicate roles; got %s.".formatted(name, roles));
+                    "Framework '%s' must have at least one role and no duplicate roles; got %s."
+                            .formatted(name, roles));
         }
         if (failoverTimeout.isNegative()) {
             throw new IllegalArgumentException(
@@ -54,8 +55,9 @@ public record FrameworkInfo(
         terms.putAll(offerTerms == null ? Map.of() : offerTerms);
         offerTerms = Collections.unmodifiableMap(terms);
         if (!roles.containsAll(offerTerms.keySet())) {
-            throw new IllegalArgumentException("Framework '%s' has offer terms for the roles %s, but subscribes only to %s."
-                    .formatted(name, offerTerms.keySet(), roles));
+            throw new IllegalArgumentException(
+                    "Framework '%s' has offer terms for the roles %s, but subscribes only to %s."
+                            .formatted(name, offerTerms.keySet(), roles));
         }
     }
 

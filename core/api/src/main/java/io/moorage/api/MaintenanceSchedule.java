@@ -18,13 +18,14 @@ public record MaintenanceSchedule(List<MaintenanceWindow> windows) {
             for (var machine : window.machines()) {
                 if (!named.add(machine)) {
                     throw new IllegalArgumentException(
-                            "Machine '%s' is listed more than once. A machine can be in only one window.".formatted(machine));
+                            "Machine '%s' is listed more than once. A machine can be in only one window."
+                                    .formatted(machine));
                 }
             }
         }
         if (named.size() > MACHINES_MAX) {
-            throw new IllegalArgumentException(
-                    "A maintenance schedule must list at most %d machines; got %d.".formatted(MACHINES_MAX, named.size()));
+            throw new IllegalArgumentException("A maintenance schedule must list at most %d machines; got %d."
+                    .formatted(MACHINES_MAX, named.size()));
         }
     }
 }

@@ -50,8 +50,7 @@ public record MinAllocatable(List<SortedMap<String, Scalar>> anyOf) {
                 var read = AMOUNT.matcher(amount);
                 if (!read.matches()) {
                     throw new IllegalArgumentException(
-                            "'%s' is not a resource amount. Example: cpus:0.01|mem:32."
-                                    .formatted(amount.strip()));
+                            "'%s' is not a resource amount. Example: cpus:0.01|mem:32.".formatted(amount.strip()));
                 }
                 set.put(read.group(1), Scalar.of(Double.parseDouble(read.group(2))));
             }

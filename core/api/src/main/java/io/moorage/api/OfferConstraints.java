@@ -23,8 +23,8 @@ public record OfferConstraints(List<Group> groups) {
         int constraints =
                 groups.stream().mapToInt(group -> group.constraints().size()).sum();
         if (constraints > CONSTRAINTS_MAX) {
-            throw new IllegalArgumentException("A role can have at most %d offer constraints; got %d."
-                    .formatted(CONSTRAINTS_MAX, constraints));
+            throw new IllegalArgumentException(
+                    "A role can have at most %d offer constraints; got %d.".formatted(CONSTRAINTS_MAX, constraints));
         }
     }
 

@@ -84,7 +84,8 @@ final class OperationRules {
                 kind -> kind.reservation()
                         .filter(top -> top.type() == Reservation.Type.DYNAMIC)
                         .isEmpty(),
-                "Cannot " + verb + " '%s': its last reservation is not dynamic. Static reservations are configured on the agent.");
+                "Cannot " + verb
+                        + " '%s': its last reservation is not dynamic. Static reservations are configured on the agent.");
     }
 
     private static Optional<String> hasVolume(String verb, Resources resources) {
@@ -105,8 +106,9 @@ final class OperationRules {
         return volumes.special().stream()
                 .filter(volume -> pool.special().stream().anyMatch(held -> sameVolume(volume.kind(), held.kind())))
                 .findFirst()
-                .map(volume -> "Cannot create '%s': a volume with that persistence id and role already exists. Use a new id."
-                        .formatted(volume));
+                .map(volume ->
+                        "Cannot create '%s': a volume with that persistence id and role already exists. Use a new id."
+                                .formatted(volume));
     }
 
     /** A disk of type MOUNT is one volume's alone. */
@@ -143,8 +145,8 @@ final class OperationRules {
             return Optional.of("Cannot %s '%s': its disk cannot be divided.".formatted(verb, volume));
         }
         if (volume.count() != 1 || by.thousandths() <= 0) {
-            return Optional.of(
-                    "Cannot %s '%s' by %s: specify exactly one volume and a positive amount.".formatted(verb, volume, by));
+            return Optional.of("Cannot %s '%s' by %s: specify exactly one volume and a positive amount."
+                    .formatted(verb, volume, by));
         }
         return ResourceRules.problem(Resources.NONE.with(volume));
     }

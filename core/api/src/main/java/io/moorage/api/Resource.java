@@ -30,7 +30,8 @@ public record Resource(String name, Value value, ResourceKind kind, int count) i
 
     static void requireAmount(String name, Value value) {
         if (value instanceof Text) {
-            throw new IllegalArgumentException("Resource '%s' has a text value; only attributes can have text values.".formatted(name));
+            throw new IllegalArgumentException(
+                    "Resource '%s' has a text value; only attributes can have text values.".formatted(name));
         }
         if (value instanceof Scalar scalar && scalar.thousandths() < 0) {
             throw new IllegalArgumentException(

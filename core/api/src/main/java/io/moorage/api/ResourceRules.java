@@ -46,8 +46,9 @@ public final class ResourceRules {
                             .anyMatch(other -> other.name().equals(resource.name())
                                     && !other.kind().revocable());
             if (mixed) {
-                return Optional.of("Resource '%s' is requested as both revocable and non-revocable. Request only one kind."
-                        .formatted(resource.name()));
+                return Optional.of(
+                        "Resource '%s' is requested as both revocable and non-revocable. Request only one kind."
+                                .formatted(resource.name()));
             }
         }
         return Optional.empty();

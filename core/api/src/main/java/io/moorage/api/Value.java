@@ -86,8 +86,7 @@ public sealed interface Value {
         public Range {
             if (begin < 0 || end < begin || end > Integer.MAX_VALUE) {
                 throw new IllegalArgumentException(
-                        "A range must satisfy 0 <= begin <= end <= 2147483647; got %d to %d."
-                                .formatted(begin, end));
+                        "A range must satisfy 0 <= begin <= end <= 2147483647; got %d to %d.".formatted(begin, end));
             }
         }
 

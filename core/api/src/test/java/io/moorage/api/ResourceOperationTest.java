@@ -142,7 +142,10 @@ class ResourceOperationTest {
         assertThat(new Reserve(Optional.of(eu), eu).problem(twice))
                 .as("as it is")
                 .isEmpty();
-        refuses(new Reserve(Optional.of(eu), db), pool, "Cannot reserve: the operation requires cpus(reservations: [(DYNAMIC,web)");
+        refuses(
+                new Reserve(Optional.of(eu), db),
+                pool,
+                "Cannot reserve: the operation requires cpus(reservations: [(DYNAMIC,web)");
     }
 
     @Test
@@ -223,7 +226,10 @@ class ResourceOperationTest {
         refuses(new Create(Resources.NONE.with(disk(RESERVED, 1))), pool, "it is not a persistent volume");
         refuses(new Create(Resources.NONE.with(other)), created, "with that persistence id and role already exists");
         refuses(new Create(Resources.NONE.with(disk(ResourceKind.of(DATA), 1))), pool, "needs reserved disk");
-        refuses(new Create(Resources.NONE.with(disk(volume.kind(), 51))), pool, "Cannot create: the operation requires");
+        refuses(
+                new Create(Resources.NONE.with(disk(volume.kind(), 51))),
+                pool,
+                "Cannot create: the operation requires");
         refuses(new Destroy(Resources.NONE.with(volume)), pool, "Cannot destroy: the operation requires");
         refuses(new Grow(shared, Scalar.of(1)), pool, "not shared can be resized");
         refuses(new Grow(volume, Scalar.of(0)), created, "a positive amount");

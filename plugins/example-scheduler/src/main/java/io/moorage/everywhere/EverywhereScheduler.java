@@ -103,8 +103,7 @@ final class EverywhereScheduler implements Scheduler {
             case UpdateRefused refused -> {} // this scheduler never sends UpdateFramework
             case Failure failure -> {} // tasks are tied to their agent, so wait for it to return
             case AgentRecovered recovered -> reconcile(recovered.agentId(), calls);
-            case Recovered recovered ->
-                calls.add(new Reconcile(List.of())); // heard() kills any unknown tasks
+            case Recovered recovered -> calls.add(new Reconcile(List.of())); // heard() kills any unknown tasks
             case TimerFired fired -> calls.add(new Revive(Set.of())); // a backoff expired: clear the filters
             case Requested asked -> calls.add(new Respond(asked.requestId(), answer(asked.request(), calls)));
             case Error error -> {} // an operator removed the framework; no more events follow

@@ -80,12 +80,13 @@ public final class AgentOffer {
                 ? task.resources()
                 : claim.usable(left)
                         .find(task.resources())
-                        .orElseThrow(() -> new IllegalArgumentException("Task '%s' needs %s, but agent '%s' has only %s left."
-                                .formatted(
-                                        task.taskId().value(),
-                                        task.resources(),
-                                        agentId().value(),
-                                        left)));
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("Task '%s' needs %s, but agent '%s' has only %s left."
+                                        .formatted(
+                                                task.taskId().value(),
+                                                task.resources(),
+                                                agentId().value(),
+                                                left)));
         left = left.minus(found);
         free.clear();
         launches.add(task.with(found));

@@ -57,7 +57,8 @@ class BackoffTest {
         var backoff = Backoff.afterFailure(Optional.empty(), POLICY, NOW);
         // then
         assertThat(backoff.decide(NOW.plusMillis(500)))
-                .isEqualTo(new Verdict.Wait("The next attempt is in 0.5 s, after 1 failure; the delay grows with each failure."));
+                .isEqualTo(new Verdict.Wait(
+                        "The next attempt is in 0.5 s, after 1 failure; the delay grows with each failure."));
         assertThat(backoff.decide(NOW.plusSeconds(1))).isEqualTo(Verdict.YES);
     }
 }

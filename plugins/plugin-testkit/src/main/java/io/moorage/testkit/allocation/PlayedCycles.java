@@ -121,7 +121,8 @@ final class PlayedCycles {
         var player = players.stream()
                 .filter(one -> one.id().equals(grant.frameworkId()))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("The plan refers to unknown framework '%s'.".formatted(grant.frameworkId())));
+                .orElseThrow(() -> new AssertionError(
+                        "The plan refers to unknown framework '%s'.".formatted(grant.frameworkId())));
         player.offers++;
         switch (player.answer) {
             case USES -> use(player, grant, 2);

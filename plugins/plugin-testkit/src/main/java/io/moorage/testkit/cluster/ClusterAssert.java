@@ -38,7 +38,9 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
                 wrong.put(agent.name(), tasks);
             }
         }
-        return wrong.isEmpty() ? this : fail("Expected each agent to run %d %s, but %s.".formatted(count, what, told(wrong)));
+        return wrong.isEmpty()
+                ? this
+                : fail("Expected each agent to run %d %s, but %s.".formatted(count, what, told(wrong)));
     }
 
     private static String told(Map<String, List<RunningTask>> wrong) {
@@ -63,9 +65,10 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
                 .toList();
         return orphans.isEmpty()
                 ? this
-                : fail(("Running tasks %s are missing from the stored state, so the scheduler will never kill them. Kill unknown"
-                                + " tasks when their updates arrive, and send Reconcile(List.of()) after Recovered.")
-                        .formatted(orphans));
+                : fail(
+                        ("Running tasks %s are missing from the stored state, so the scheduler will never kill them. Kill unknown"
+                                        + " tasks when their updates arrive, and send Reconcile(List.of()) after Recovered.")
+                                .formatted(orphans));
     }
 
     /** Verifies that no terminated task appears in the scheduler's stored state. */
@@ -73,8 +76,9 @@ public final class ClusterAssert extends AbstractAssert<ClusterAssert, Simulated
         var leaks = actual.endedTasks().stream().filter(actual::isNamed).toList();
         return leaks.isEmpty()
                 ? this
-                : fail("Terminated tasks %s are still in the stored state, which will grow without limit. Delete their entries."
-                        .formatted(leaks));
+                : fail(
+                        "Terminated tasks %s are still in the stored state, which will grow without limit. Delete their entries."
+                                .formatted(leaks));
     }
 
     private ClusterAssert fail(String sentence) {

@@ -159,8 +159,9 @@ public final class SimulatedCluster {
         var since = now();
         for (var before = picture(); !ready() || since.plus(QUIET).isAfter(now()); ) {
             if (now().isAfter(end)) {
-                throw broken("The cluster did not settle within %s: tasks or the scheduler's stored state keep changing."
-                        .formatted(SETTLE_MAX));
+                throw broken(
+                        "The cluster did not settle within %s: tasks or the scheduler's stored state keep changing."
+                                .formatted(SETTLE_MAX));
             }
             advance(STEP);
             var after = picture();
@@ -291,7 +292,8 @@ public final class SimulatedCluster {
         for (var end = now().plus(ANSWER_MAX); answer.get() == null && now().isBefore(end); ) {
             advance(Duration.ofMillis(10));
         }
-        return Optional.ofNullable(answer.get()).orElse(new Answer(504, "No response within %s.".formatted(ANSWER_MAX)));
+        return Optional.ofNullable(answer.get())
+                .orElse(new Answer(504, "No response within %s.".formatted(ANSWER_MAX)));
     }
 
     private static Map<String, List<String>> query(String text) {
@@ -335,7 +337,8 @@ public final class SimulatedCluster {
         return cluster.master().image().decided().agents().values().stream()
                 .filter(admitted -> admitted.hostname().equals(agent.name()))
                 .findFirst()
-                .orElseThrow(() -> broken("Agent '%s' has not registered yet. Call advance() or settle() first.".formatted(agent.name())))
+                .orElseThrow(() -> broken(
+                        "Agent '%s' has not registered yet. Call advance() or settle() first.".formatted(agent.name())))
                 .id();
     }
 

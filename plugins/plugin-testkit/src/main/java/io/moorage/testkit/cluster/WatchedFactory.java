@@ -38,7 +38,8 @@ final class WatchedFactory implements SchedulerFactory {
 
     @Override
     public Scheduler create(Start start) {
-        broken.tell("scheduler created (stored entries: %d)".formatted(start.state().size()));
+        broken.tell(
+                "scheduler created (stored entries: %d)".formatted(start.state().size()));
         try {
             var watch =
                     new SchedulerWatch(factory.create(STARTS.decode(STARTS.encode(start))), start, broken, launched);

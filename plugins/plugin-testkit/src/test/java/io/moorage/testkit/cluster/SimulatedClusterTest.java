@@ -56,26 +56,23 @@ class SimulatedClusterTest {
             cluster.get("/each");
         };
         return Stream.of(
-                Arguments.of(Mistake.FORGETS_WHERE_IT_RUNS, waits, "Expected each agent to run 1 task, but east runs 3"),
+                Arguments.of(
+                        Mistake.FORGETS_WHERE_IT_RUNS, waits, "Expected each agent to run 1 task, but east runs 3"),
                 Arguments.of(Mistake.USES_AN_ID_TWICE, settles, "Task 'only' was launched twice."),
                 Arguments.of(Mistake.PUTS_NOTHING, settles, "was launched but is missing from the stored state"),
-                Arguments.of(Mistake.PUTS_BUT_DOES_NOT_READ, restarts, "Expected each agent to run 1 task, but east runs 2"),
+                Arguments.of(
+                        Mistake.PUTS_BUT_DOES_NOT_READ, restarts, "Expected each agent to run 1 task, but east runs 2"),
                 Arguments.of(
                         Mistake.ANSWERS_NO_OFFER,
                         settles,
                         "with cpus:4; disk:10240; mem:4096; ports:[31000-31999] has been outstanding for PT10S"),
                 Arguments.of(Mistake.ANSWERS_AN_OFFER_TWICE, settles, "is unknown or was already accepted or declined"),
                 Arguments.of(
-                        Mistake.ASKS_TOO_MUCH,
-                        settles,
-                        "needs cpus:400; mem:64, but the accepted offers have cpus:4;"),
+                        Mistake.ASKS_TOO_MUCH, settles, "needs cpus:400; mem:64, but the accepted offers have cpus:4;"),
                 Arguments.of(Mistake.ACKNOWLEDGES_NOTHING, settles, "has not been acknowledged for PT10S"),
                 Arguments.of(
-                        Mistake.GIVES_UP_WHAT_IS_OUT_OF_REACH,
-                        loses,
-                        "on west] are missing from the stored state"),
-                Arguments.of(
-                        Mistake.DELETES_NOTHING, fails, "are still in the stored state"),
+                        Mistake.GIVES_UP_WHAT_IS_OUT_OF_REACH, loses, "on west] are missing from the stored state"),
+                Arguments.of(Mistake.DELETES_NOTHING, fails, "are still in the stored state"),
                 Arguments.of(Mistake.THROWS, asks, "IllegalStateException: a mistake"));
     }
 
@@ -194,7 +191,6 @@ class SimulatedClusterTest {
 
     @Test
     void shouldRefuseASecondAgentOfOneName() {
-        assertThatThrownBy(() -> cluster(Mistake.NONE).addAgent("east"))
-                .hasMessage("Agent 'east' already exists.");
+        assertThatThrownBy(() -> cluster(Mistake.NONE).addAgent("east")).hasMessage("Agent 'east' already exists.");
     }
 }
