@@ -37,10 +37,7 @@ public final class BoundedBody {
         });
         request.endHandler(nothing -> {
             if (!over[0] && !isProtobuf(request) && Utf8Json.isBroken(body)) {
-                answer(
-                        request,
-                        400,
-                        "The JSON request body is not valid UTF-8 or contains an unpaired surrogate.");
+                answer(request, 400, "The JSON request body is not valid UTF-8 or contains an unpaired surrogate.");
             } else if (!over[0]) {
                 reader.accept(body);
             }

@@ -57,7 +57,8 @@ public final class LoggingRoutes {
 
     private void set(int level, Duration duration) {
         if (duration.compareTo(MAX) > 0) {
-            throw new IllegalArgumentException("The log level can be raised for at most %s".formatted(MesosDuration.format(MAX)));
+            throw new IllegalArgumentException(
+                    "The log level can be raised for at most %s".formatted(MesosDuration.format(MAX)));
         }
         log.setLevel(level, duration);
     }

@@ -36,8 +36,9 @@ public final class MesosDuration {
         var parts = FORM.matcher(text.strip());
         var unit = parts.matches() ? UNITS.get(parts.group(2)) : null;
         if (unit == null) {
-            throw new IllegalArgumentException("'%s' is not a valid duration: expected a number followed by one of %s, such as 75secs"
-                    .formatted(text, String.join(", ", UNITS.keySet())));
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid duration: expected a number followed by one of %s, such as 75secs"
+                            .formatted(text, String.join(", ", UNITS.keySet())));
         }
         try {
             return Duration.ofNanos(new BigDecimal(parts.group(1))

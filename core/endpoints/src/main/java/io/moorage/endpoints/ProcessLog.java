@@ -54,8 +54,9 @@ public final class ProcessLog implements AutoCloseable {
         var path = file.toAbsolutePath();
         Files.createDirectories(path.getParent());
         if (!Files.isWritable(path.getParent()) || (Files.exists(path) && !Files.isWritable(path))) {
-            throw new IOException("Cannot write to log file '%s'. Grant the process write permission, or use another directory."
-                    .formatted(path));
+            throw new IOException(
+                    "Cannot write to log file '%s'. Grant the process write permission, or use another directory."
+                            .formatted(path));
         }
         var appender = appender(context(), path.toString());
         return new ProcessLog(Optional.of(path), () -> {

@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
  * @param pages names, and the turn after which each was written
  */
 record Manifest(long sequence, long command, long gridPosition, Map<String, Long> pages) {
-    static final VersionedCodec<Manifest> CODEC =
-            new VersionedCodec<>("The grid page manifest", 1, Manifest.class);
+    static final VersionedCodec<Manifest> CODEC = new VersionedCodec<>("The grid page manifest", 1, Manifest.class);
     static final VersionedCodec<StatePage> PAGES = new VersionedCodec<>("A grid page", 3, StatePage.class);
 
     Manifest {

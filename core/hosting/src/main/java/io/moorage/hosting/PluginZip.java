@@ -84,7 +84,8 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
                     || "*".equals(constraint)
                     || new DefaultVersionManager().checkVersionConstraint(SPI_VERSION, constraint);
         } catch (RuntimeException e) {
-            throw new PluginRefusedException("The plugin.requires value '%s' is not a valid version.".formatted(requires), e);
+            throw new PluginRefusedException(
+                    "The plugin.requires value '%s' is not a valid version.".formatted(requires), e);
         }
         if (!fits) {
             throw new PluginRefusedException(

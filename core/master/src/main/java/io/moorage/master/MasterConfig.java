@@ -119,7 +119,8 @@ public record MasterConfig(
                 }
             }
             if (eventTurnsMax < 1 || eventChangesMax < 1) {
-                throw new IllegalArgumentException("The event stream buffer must hold at least one turn and one change.");
+                throw new IllegalArgumentException(
+                        "The event stream buffer must hold at least one turn and one change.");
             }
         }
     }

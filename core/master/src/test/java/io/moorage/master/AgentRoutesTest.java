@@ -217,7 +217,10 @@ class AgentRoutesTest {
             assertThat(destroyed.statusCode()).as(destroyed.body()).isEqualTo(200);
             assertThat(unreserved.statusCode()).as(unreserved.body()).isEqualTo(200);
             assertThat(agent(master, agent).containsKey("resourcesByKind")).isFalse();
-            refused(post(master, path + "/reserve", "{\"resources\": {}}"), 400, "'resources' must be a list of resources");
+            refused(
+                    post(master, path + "/reserve", "{\"resources\": {}}"),
+                    400,
+                    "'resources' must be a list of resources");
             refused(post(master, path + "/reserve", "{\"resources\": [{}]}"), 400, "expected a 'name'");
             refused(
                     post(master, path + "/reserve", "{\"resources\": [%s]}".formatted(disk.formatted(600, ""))),

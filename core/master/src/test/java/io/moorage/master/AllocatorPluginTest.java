@@ -128,7 +128,9 @@ class AllocatorPluginTest {
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             // then
             assertThat(agent).isNotNull();
-            assertThat(whyLeft(master)).contains("the framework is eligible for 4 cpus").doesNotContain("Allocator's reason");
+            assertThat(whyLeft(master))
+                    .contains("the framework is eligible for 4 cpus")
+                    .doesNotContain("Allocator's reason");
         }
     }
 

@@ -171,12 +171,12 @@ class MaintenanceRoutesTest {
             refused(put(master, WINDOW.replace("90", "-90")), "The duration must not be negative");
             refused(put(master, WINDOW.replace("90", "\"1h\"")), "'durationSeconds' must be a number of seconds.");
             refused(put(master, WINDOW.replace("hostname", "host")), "Unknown field 'host'");
-            refused(put(master, WINDOW.replace("{\"hostname\": \"%s\"}", "")), "A maintenance window must list at least one machine");
+            refused(
+                    put(master, WINDOW.replace("{\"hostname\": \"%s\"}", "")),
+                    "A maintenance window must list at least one machine");
             refused(put(master, WINDOW.replace("hostname", "ip")), "is not an IP address");
             refused(post(master, "/down", "{\"machines\": []}"), "'machines' must list at least one machine.");
-            refused(
-                    post(master, "/down", "{\"machines\": [{\"hostname\": \"h\"}]}"),
-                    "not scheduled for maintenance");
+            refused(post(master, "/down", "{\"machines\": [{\"hostname\": \"h\"}]}"), "not scheduled for maintenance");
             refused(post(master, "/up", "{\"machines\": [{\"hostname\": \"h\"}]}"), "it is not down");
             assertThat(master.json(MAINTENANCE + "/status")
                             .getJsonArray("machines")

@@ -172,7 +172,10 @@ class MesosOperatorApiTest {
         // Ours has asked the framework to leave by then, Mesos does with the next allocation.
         assertThat(call("{\"type\":\"GET_MAINTENANCE_STATUS\"}").body().replaceAll(",\"statuses\":\\[[^]]*]", ""))
                 .isEqualTo(recorded("39-get_maintenance_status-scheduled"));
-        refused(call("START_MAINTENANCE", "{\"machines\":[{\"hostname\":\"other\"}]}"), 400, "not scheduled for maintenance");
+        refused(
+                call("START_MAINTENANCE", "{\"machines\":[{\"hostname\":\"other\"}]}"),
+                400,
+                "not scheduled for maintenance");
         refused(call("STOP_MAINTENANCE", "{\"machines\":[{\"hostname\":\"localhost\"}]}"), 400, "it is not down");
 
         // when
@@ -241,9 +244,15 @@ class MesosOperatorApiTest {
         var bar = reserved(plain, "up", "up/bar");
 
         // when, then
-        refused(call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)), 409, "Cannot reserve: the operation requires");
+        refused(
+                call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)),
+                409,
+                "Cannot reserve: the operation requires");
         said(call("RESERVE_RESOURCES", reserve.formatted(id(), plain, foo)), 202, "");
-        refused(call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)), 409, "Cannot reserve: the operation requires");
+        refused(
+                call("RESERVE_RESOURCES", reserve.formatted(id(), bar, foo)),
+                409,
+                "Cannot reserve: the operation requires");
         refused(
                 call("RESERVE_RESOURCES", reserve.formatted(id(), bar.replace(":1}", ":2}"), foo)),
                 400,

@@ -131,7 +131,9 @@ class SchedulerHostTest {
             // when
             Eventually.so(
                     "it waits",
-                    () -> master.plugin("keeping").getString("reason").contains("No process has hosted the plugin since"));
+                    () -> master.plugin("keeping")
+                            .getString("reason")
+                            .contains("No process has hosted the plugin since"));
 
             // then
             assertThat(master.get("/keeping").statusCode()).isEqualTo(503);

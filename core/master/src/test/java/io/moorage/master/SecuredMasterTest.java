@@ -153,7 +153,9 @@ class SecuredMasterTest {
 
         // when / then
         assertThat(dial(Optional.of(agent))).isEmpty();
-        assertThat(dial(Optional.empty())).contains("No certificate was presented").contains("moor agent join TOKEN");
+        assertThat(dial(Optional.empty()))
+                .contains("No certificate was presented")
+                .contains("moor agent join TOKEN");
         assertThat(dial(Optional.of(issued(authority, PeerRole.AGENT, now.minus(Duration.ofDays(100))))))
                 .contains("expired at");
         assertThat(dial(Optional.of(issued(Authority.of(foreign), PeerRole.AGENT, now))))

@@ -253,7 +253,8 @@ class SeveralMastersTest {
                         .hostname())
                 .isEqualTo("localhost");
         assertThatThrownBy(() -> MasterGroup.of(List.of(one, two), http)).hasMessageContaining("3, 5 or 7 masters");
-        assertThatThrownBy(() -> MasterGroup.of(List.of(one, two, two), http)).hasMessageContaining("contains a duplicate");
+        assertThatThrownBy(() -> MasterGroup.of(List.of(one, two, two), http))
+                .hasMessageContaining("contains a duplicate");
         assertThatThrownBy(() -> MasterGroup.of(List.of(one, two, three), HttpConfig.on("127.0.0.1", 5070)))
                 .hasMessageContaining("none of the masters");
     }

@@ -41,7 +41,8 @@ class UnansweredOffersTest {
                         "the list says so of " + id,
                         () -> master.plugin(id)
                                 .getString("reason")
-                                .contains("left 1 of its offers unanswered for PT1S. The master declined on its behalf"));
+                                .contains(
+                                        "left 1 of its offers unanswered for PT1S. The master declined on its behalf"));
                 assertThat(master.plugin(id).getString("state")).isEqualTo("RUNNING");
             }
         }

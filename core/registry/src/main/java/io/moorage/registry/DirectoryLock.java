@@ -32,7 +32,8 @@ final class DirectoryLock implements AutoCloseable {
             throw e;
         }
         channel.close();
-        throw new IOException("Another process is using this directory. Stop it first, or configure another directory.");
+        throw new IOException(
+                "Another process is using this directory. Stop it first, or configure another directory.");
     }
 
     /** Closing the channel gives the lock back, as the end of the process does. */

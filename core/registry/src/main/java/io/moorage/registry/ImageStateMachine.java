@@ -130,7 +130,8 @@ final class ImageStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         if (broken) {
-            return CompletableFuture.failedFuture(new IllegalStateException("The registry's in-memory state is invalid."));
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("The registry's in-memory state is invalid."));
         }
         try {
             var result = apply(

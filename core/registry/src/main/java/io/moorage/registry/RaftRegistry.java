@@ -145,8 +145,8 @@ public final class RaftRegistry implements Registry {
     @Override
     public void append(Epoch epoch, byte[] command, AppendCallback callback) {
         if (command.length > COMMAND_BYTES_MAX) {
-            throw new IllegalArgumentException("A command must be at most %d bytes; got %d."
-                    .formatted(COMMAND_BYTES_MAX, command.length));
+            throw new IllegalArgumentException(
+                    "A command must be at most %d bytes; got %d.".formatted(COMMAND_BYTES_MAX, command.length));
         }
         var now = running();
         if (!epoch.clusterId().equals(now.clusterId())) {

@@ -44,8 +44,7 @@ public record RegistryConfig(
         public Member {
             if (name.isBlank() || host.isBlank()) {
                 throw new IllegalArgumentException(
-                        "A master needs a name and a host; got name '%s' and host '%s'."
-                                .formatted(name, host));
+                        "A master needs a name and a host; got name '%s' and host '%s'.".formatted(name, host));
             }
             if (port < 1 || port > 65_535) {
                 throw new IllegalArgumentException(

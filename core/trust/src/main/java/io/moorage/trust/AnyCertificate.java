@@ -25,6 +25,7 @@ public final class AnyCertificate extends CertificateCheck {
 
     @Override
     void checkServer(X509Certificate... chain) throws CertificateException {
-        throw new CertificateException("This trust manager is for servers only: a client must verify the server's certificate.");
+        throw new CertificateException(
+                "This trust manager is for servers only: a client must verify the server's certificate.");
     }
 }

@@ -55,7 +55,9 @@ public final class ClusterSecret {
     public static ClusterSecret read(Path file) throws IOException {
         try {
             OwnedFile.verify(
-                    file, "The cluster secret", "If someone else may have read it, create a new secret: it grants access to every host.");
+                    file,
+                    "The cluster secret",
+                    "If someone else may have read it, create a new secret: it grants access to every host.");
             return parse(file, text(file));
         } catch (NoSuchFileException e) {
             throw new IOException(

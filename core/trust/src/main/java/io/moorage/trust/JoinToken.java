@@ -97,7 +97,8 @@ public record JoinToken(String id, Instant expires, int uses, String fingerprint
                 ? new Checked(Optional.of(token), "")
                 : new Checked(
                         Optional.empty(),
-                        "The token expired at %s. Create a new one with 'moor cluster token'.".formatted(token.expires()));
+                        "The token expired at %s. Create a new one with 'moor cluster token'."
+                                .formatted(token.expires()));
     }
 
     /** A token, or why it is not taken. */

@@ -134,7 +134,8 @@ public final class Schema {
                 }
                 : text;
         if (!type.accepts(value)) {
-            throw new IllegalArgumentException("'%s' is not a valid default for type '%s'.".formatted(text, type.typeName()));
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid default for type '%s'.".formatted(text, type.typeName()));
         }
         return value;
     }

@@ -34,7 +34,8 @@ public record WireLimits(int bytesMax, int depthMax, int valuesMax) {
 
     void requireValues(int values) throws WireException {
         if (values > valuesMax) {
-            throw new WireException("A message can contain at most %d values. Split it into smaller messages.".formatted(valuesMax));
+            throw new WireException(
+                    "A message can contain at most %d values. Split it into smaller messages.".formatted(valuesMax));
         }
     }
 }

@@ -18,8 +18,8 @@ public record ClaimantOffers(
         resources = List.copyOf(resources);
         sharers = sharers == null ? List.of() : List.copyOf(sharers);
         if (agents.size() != resources.size()) {
-            throw new IllegalArgumentException(
-                    "Offers need one resource bundle per agent (agents: %d, bundles: %d).".formatted(agents.size(), resources.size()));
+            throw new IllegalArgumentException("Offers need one resource bundle per agent (agents: %d, bundles: %d)."
+                    .formatted(agents.size(), resources.size()));
         }
     }
 

@@ -217,7 +217,8 @@ public final class Handlers {
     private static void accept(Parts parts, Result result) {
         switch (result) {
             case Outcome outcome -> parts.accept(outcome);
-            case Refusal refusal -> throw new IllegalStateException("No caller is waiting for this rejection: " + refusal.sentence());
+            case Refusal refusal ->
+                throw new IllegalStateException("No caller is waiting for this rejection: " + refusal.sentence());
         }
     }
 }

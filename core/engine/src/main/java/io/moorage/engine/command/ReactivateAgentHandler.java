@@ -21,7 +21,8 @@ final class ReactivateAgentHandler implements Handler<ReactivateAgent> {
             return refuse("Cannot reactivate agent '%s': it is not deactivated.".formatted(id));
         }
         if (agent.draining()) {
-            return refuse("Cannot reactivate agent '%s': it is still draining. Wait for the drain to finish.".formatted(id));
+            return refuse(
+                    "Cannot reactivate agent '%s': it is still draining. Wait for the drain to finish.".formatted(id));
         }
         var draft = new Result.Draft();
         draft.change(new AgentReactivated(agent.id()));

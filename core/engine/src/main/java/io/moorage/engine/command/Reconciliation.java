@@ -39,7 +39,12 @@ final class Reconciliation {
         }
         if (standing.isPresent()) {
             return Optional.of(made(
-                    key, TaskState.TASK_GONE, aware, "The agent is registered but does not have this task.", agentId, now));
+                    key,
+                    TaskState.TASK_GONE,
+                    aware,
+                    "The agent is registered but does not have this task.",
+                    agentId,
+                    now));
         }
         return Optional.of(made(key, TaskState.TASK_UNKNOWN, aware, "No agent has this task.", agentId, now));
     }

@@ -52,13 +52,15 @@ final class SubscribeFrameworkHandler implements Handler<SubscribeFramework> {
         }
         var plugin = known.flatMap(DecidedFramework::plugin);
         if (plugin.isPresent()) {
-            return Optional.of("Framework '%s' belongs to plugin '%s'. Subscribe without an ID, or with your own framework ID."
-                    .formatted(known.get().id().value(), plugin.get().value()));
+            return Optional.of(
+                    "Framework '%s' belongs to plugin '%s'. Subscribe without an ID, or with your own framework ID."
+                            .formatted(known.get().id().value(), plugin.get().value()));
         }
         var owner = known.flatMap(framework -> framework.info().principal());
         if (owner.isPresent() && !owner.equals(command.info().principal())) {
-            return Optional.of("Framework '%s' belongs to another principal. Subscribe without an ID, or as the original principal."
-                    .formatted(known.get().id().value()));
+            return Optional.of(
+                    "Framework '%s' belongs to another principal. Subscribe without an ID, or as the original principal."
+                            .formatted(known.get().id().value()));
         }
         if (known.isEmpty() && count(view) >= FRAMEWORKS_MAX) {
             return Optional.of(

@@ -16,8 +16,8 @@ final class TaskValidation {
     Optional<String> problem(TaskInfo task, AgentId agentId, boolean idTaken, Resources left) {
         var id = task.taskId().value();
         if (idTaken) {
-            return Optional.of("Cannot launch task '%s': an active task already has this ID. Use a new ID."
-                    .formatted(id));
+            return Optional.of(
+                    "Cannot launch task '%s': an active task already has this ID. Use a new ID.".formatted(id));
         }
         if (!task.agentId().equals(agentId)) {
             return Optional.of("Task '%s' specifies agent '%s', but the offer is for agent '%s'."

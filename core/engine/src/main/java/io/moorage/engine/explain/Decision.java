@@ -35,12 +35,11 @@ public record Decision(Instant at, Kind kind, int count, String role, String det
     }
 
     public String sentence() {
-        var noun =
-                switch (kind) {
-                    case OFFERED, SHARED, DECLINED, ACCEPTED, RESCINDED -> "offer";
-                    case PREEMPTED, REFUSED -> "task";
-                    case SUPPRESSED, REVIVED -> "call";
-                };
+        var noun = switch (kind) {
+            case OFFERED, SHARED, DECLINED, ACCEPTED, RESCINDED -> "offer";
+            case PREEMPTED, REFUSED -> "task";
+            case SUPPRESSED, REVIVED -> "call";
+        };
         return kind.text.formatted(Plural.of(count, noun), role, detail);
     }
 

@@ -60,8 +60,7 @@ public final class Explainer {
     public Optional<String> unknown(ClusterState state, Question question) {
         return question.agentId()
                 .filter(id -> state.decided().agent(id).isEmpty())
-                .map(id -> "Agent '%s' has never registered. Run 'moor agents' to list agents."
-                        .formatted(id.value()))
+                .map(id -> "Agent '%s' has never registered. Run 'moor agents' to list agents.".formatted(id.value()))
                 .or(() -> unknown(state, question.subject()));
     }
 

@@ -51,7 +51,8 @@ final class Filtered implements Rule {
 
     private static String when(Decision answer) {
         return answer.kind() == Decision.Kind.ACCEPTED
-                ? ", because it accepted %s at %s and left these resources unused".formatted(Plural.of(answer.count(), "offer"), answer.at())
+                ? ", because it accepted %s at %s and left these resources unused"
+                        .formatted(Plural.of(answer.count(), "offer"), answer.at())
                 : ", because it declined %s at %s".formatted(Plural.of(answer.count(), "offer"), answer.at());
     }
 

@@ -55,7 +55,9 @@ final class LeftByAllocator implements Rule {
     public String sentence(Pair pair) {
         var at = pair.elsewhere().flatMap(Elsewhere::decidedAt);
         return sentence(
-                pair, "chose not to offer these resources" + at.map(when -> " at " + when).orElse(""));
+                pair,
+                "chose not to offer these resources"
+                        + at.map(when -> " at " + when).orElse(""));
     }
 
     /** With as much of the agent as every rule leaves the claimant, and whom the allocator served. */

@@ -28,7 +28,9 @@ final class Occupied {
                                 offer.role().value())));
         int more = holders.size() - NAMED_MAX;
         var named = holders.stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
-        return holders.isEmpty() ? "no task or offer holds the remaining resources" : more > 0 ? named + " and %d more".formatted(more) : named;
+        return holders.isEmpty()
+                ? "no task or offer holds the remaining resources"
+                : more > 0 ? named + " and %d more".formatted(more) : named;
     }
 
     /** Offers come back by themselves, so those that have some of it are named before tasks. */

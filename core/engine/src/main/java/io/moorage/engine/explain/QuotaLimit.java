@@ -43,17 +43,18 @@ record QuotaLimit(boolean ever) implements Rule {
     @Override
     public String sentence(Pair pair) {
         return limits(pair)
-                .map(limit -> "role '%s' is limited to %s and is using %s%s: another %s on agent '%s' would exceed the limit"
-                        .formatted(
-                                limit.role().value(),
-                                Amounts.text(limit.resource(), limit.limit()),
-                                limit.used(),
-                                limit.kept().thousandths() > 0
-                                        ? ", with %s held back for the guarantees of its child roles"
-                                                .formatted(limit.kept())
-                                        : "",
-                                limit.wanted(),
-                                pair.agentId()))
+                .map(limit ->
+                        "role '%s' is limited to %s and is using %s%s: another %s on agent '%s' would exceed the limit"
+                                .formatted(
+                                        limit.role().value(),
+                                        Amounts.text(limit.resource(), limit.limit()),
+                                        limit.used(),
+                                        limit.kept().thousandths() > 0
+                                                ? ", with %s held back for the guarantees of its child roles"
+                                                        .formatted(limit.kept())
+                                                : "",
+                                        limit.wanted(),
+                                        pair.agentId()))
                 .collect(Collectors.joining("; "));
     }
 

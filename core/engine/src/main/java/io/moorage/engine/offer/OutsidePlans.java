@@ -87,8 +87,8 @@ public final class OutsidePlans {
             return Optional.empty();
         }
         askedAt = Optional.empty();
-        return outside.map(one -> failed(
-                "no response within %d ms".formatted(one.timeout().toMillis()), now));
+        return outside.map(
+                one -> failed("no response within %d ms".formatted(one.timeout().toMillis()), now));
     }
 
     PlanJudged failed(String reason, Instant now) {

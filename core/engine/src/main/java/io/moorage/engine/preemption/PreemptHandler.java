@@ -103,7 +103,8 @@ public final class PreemptHandler implements Handler<Preempt> {
                 return false;
             }
             if (starved.unoffered().isEmpty()) {
-                starvation.note(role, now, "outstanding offers cover the role's guarantee; its frameworks need to accept them");
+                starvation.note(
+                        role, now, "outstanding offers cover the role's guarantee; its frameworks need to accept them");
                 return false;
             }
             var rooms = look.rooms(starved, roles.nominated());

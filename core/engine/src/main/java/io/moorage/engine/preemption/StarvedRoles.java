@@ -50,7 +50,8 @@ public final class StarvedRoles {
         Starvation(Role role, Instant since) {
             this.since = since;
             waitingSince = since;
-            note = new StarvedNote(role, since, 0, since, "the role has not been starved long enough to trigger preemption");
+            note = new StarvedNote(
+                    role, since, 0, since, "the role has not been starved long enough to trigger preemption");
         }
 
         boolean waitedFor(Duration preemptAfter, Instant now) {

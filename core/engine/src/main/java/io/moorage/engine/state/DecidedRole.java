@@ -24,9 +24,8 @@ public record DecidedRole(Role role, double weight, Quota quota, Optional<RolePr
     public static Optional<String> wrongWeight(Role role, double weight) {
         return weight >= WEIGHT_MIN && weight <= WEIGHT_MAX
                 ? Optional.empty()
-                : Optional.of(
-                        "Cannot set the weight of role '%s' to %s: the weight must be between %s and %s."
-                                .formatted(role.value(), weight, WEIGHT_MIN, WEIGHT_MAX));
+                : Optional.of("Cannot set the weight of role '%s' to %s: the weight must be between %s and %s."
+                        .formatted(role.value(), weight, WEIGHT_MIN, WEIGHT_MAX));
     }
 
     /** What a role is of which nobody said anything. */

@@ -53,7 +53,8 @@ final class CommandFraming {
                 turns.add(turn);
             }
             if (in.hasRemaining()) {
-                throw new IOException("A registry command has unexpected trailing data (length %d).".formatted(in.remaining()));
+                throw new IOException(
+                        "A registry command has unexpected trailing data (length %d).".formatted(in.remaining()));
             }
         } catch (BufferUnderflowException e) {
             throw new IOException("A registry command is truncated.", e);

@@ -43,8 +43,7 @@ public final class DecidedImage implements CommittedImage {
             decided = replay(decided, command);
             appliedIndex = index;
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "Cannot read registry command %d: %s".formatted(index, e.getMessage()), e);
+            throw new UncheckedIOException("Cannot read registry command %d: %s".formatted(index, e.getMessage()), e);
         }
     }
 

@@ -122,7 +122,8 @@ final class DecisionNotes {
     private static String names(Set<Role> roles) {
         return roles.isEmpty()
                 ? "all"
-                : RecentDecisions.cut(roles.stream().map(Role::value).sorted().collect(Collectors.joining("', '", "'", "'")));
+                : RecentDecisions.cut(
+                        roles.stream().map(Role::value).sorted().collect(Collectors.joining("', '", "'", "'")));
     }
 
     private void effects(List<Change> changes, List<Effect> effects, Instant now) {

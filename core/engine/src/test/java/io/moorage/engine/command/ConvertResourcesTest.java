@@ -166,12 +166,18 @@ class ConvertResourcesTest {
 
     @Test
     void shouldRefuseWhatMakesNoSense() {
-        refused(convert(new Unreserve(RESERVED)), RefusalCode.CALLER_INVALID, "Cannot unreserve: the operation requires");
+        refused(
+                convert(new Unreserve(RESERVED)),
+                RefusalCode.CALLER_INVALID,
+                "Cannot unreserve: the operation requires");
         refused(
                 convert(new Reserve(Resources.of(99, 0, 0).reserve(OF_WEB))),
                 RefusalCode.CALLER_INVALID,
                 "Cannot reserve: the operation requires cpus:99");
         agent.closeLink();
-        refused(convert(new Reserve(RESERVED)), RefusalCode.CALLER_STALE, "the agent is disconnected. Retry after it reconnects.");
+        refused(
+                convert(new Reserve(RESERVED)),
+                RefusalCode.CALLER_STALE,
+                "the agent is disconnected. Retry after it reconnects.");
     }
 }

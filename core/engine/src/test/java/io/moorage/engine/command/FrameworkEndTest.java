@@ -213,10 +213,11 @@ class FrameworkEndTest {
         // then
         assertThat(scene.answers()).filteredOn(Effect.Refuse.class::isInstance).hasSize(2);
         assertThat(scene.answers())
-                .contains(new Effect.Refuse(
-                        new Ticket(3),
-                        RefusalCode.CALLER_NOT_FOUND,
-                        "Cannot tear down framework 'none': it does not exist or was already removed. List the frameworks to find a valid ID."));
+                .contains(
+                        new Effect.Refuse(
+                                new Ticket(3),
+                                RefusalCode.CALLER_NOT_FOUND,
+                                "Cannot tear down framework 'none': it does not exist or was already removed. List the frameworks to find a valid ID."));
     }
 
     @Test

@@ -151,7 +151,8 @@ class MaintenanceTest {
         assertThat(scene.linked(agent.session())).isFalse();
         assertThat(scene.state().agents()).hasSize(1);
         assertThat(scene.state().whyNotOffered(agent.id()))
-                .hasValueSatisfying(why -> assertThat(why).contains("is down for maintenance. Run 'moor maintenance up"));
+                .hasValueSatisfying(
+                        why -> assertThat(why).contains("is down for maintenance. Run 'moor maintenance up"));
 
         // when
         framework.call(new Reconcile(List.of(new TaskReference(new TaskId("t1"), Optional.of(agent.id())))));
@@ -186,7 +187,8 @@ class MaintenanceTest {
         // then
         assertThat(agent.heard(ToAgent.Refused.class))
                 .singleElement()
-                .satisfies(refused -> assertThat(refused.sentence()).contains("killed the tasks that were reported as terminated"));
+                .satisfies(refused ->
+                        assertThat(refused.sentence()).contains("killed the tasks that were reported as terminated"));
         assertThat(standing()).isEqualTo(Standing.DOWN);
 
         // when

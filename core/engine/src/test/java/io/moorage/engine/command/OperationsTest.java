@@ -264,7 +264,8 @@ class OperationsTest {
                         OperationState.OPERATION_FINISHED,
                         OperationState.OPERATION_ERROR);
         assertThat(framework.operationStatuses().getFirst().message())
-                .isEqualTo("Cannot reserve: the operation requires cpus:99, but " + agent.resources() + " is available.");
+                .isEqualTo(
+                        "Cannot reserve: the operation requires cpus:99, but " + agent.resources() + " is available.");
     }
 
     @Test

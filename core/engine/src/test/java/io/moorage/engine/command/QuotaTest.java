@@ -357,7 +357,8 @@ class QuotaTest {
         // then
         assertThat(refusal().code()).isEqualTo(RefusalCode.CALLER_INVALID);
         assertThat(refusal().sentence())
-                .contains("the child roles of 'eng' would be guaranteed a total of 5 of 'cpus', but 'eng' is guaranteed 4.");
+                .contains(
+                        "the child roles of 'eng' would be guaranteed a total of 5 of 'cpus', but 'eng' is guaranteed 4.");
 
         // when
         set("eng/web", guarantee(2));
@@ -411,7 +412,8 @@ class QuotaTest {
         set("eng", limit(1));
 
         // then
-        assertThat(refusal().sentence()).contains("Cannot configure more roles (1 requested): 20000 already have a quota or weight");
+        assertThat(refusal().sentence())
+                .contains("Cannot configure more roles (1 requested): 20000 already have a quota or weight");
     }
 
     /** So that the log says who held what when. */
@@ -422,8 +424,9 @@ class QuotaTest {
 
         // then
         assertThat(scene.answers())
-                .contains(new Effect.Note(
-                        "An operator set the quota of role 'eng' to 'guarantee none; limit cpus:1' (previously 'none')."));
+                .contains(
+                        new Effect.Note(
+                                "An operator set the quota of role 'eng' to 'guarantee none; limit cpus:1' (previously 'none')."));
     }
 
     /** A filter of what was cut keeps that away, not more. */

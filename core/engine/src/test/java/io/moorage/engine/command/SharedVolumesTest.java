@@ -193,8 +193,7 @@ class SharedVolumesTest {
         // then
         assertThat(one.operationStatuses())
                 .singleElement()
-                .satisfies(status ->
-                        assertThat(status.message()).contains("a BLOCK or RAW disk has no file system"));
+                .satisfies(status -> assertThat(status.message()).contains("a BLOCK or RAW disk has no file system"));
     }
 
     private void refused(FakeFramework framework, ResourceOperation operation, String sentence) {

@@ -90,8 +90,8 @@ class OfferRulesTest {
 
         // when, then
         assertThat(refusal(IN_EUROPE, framework(OfferConstraints.NONE), far))
-                .hasValueSatisfying(reason ->
-                        assertThat(reason).startsWith("region: The agent is in us/a and the masters are in region 'eu'"));
+                .hasValueSatisfying(reason -> assertThat(reason)
+                        .startsWith("region: The agent is in us/a and the masters are in region 'eu'"));
         assertThat(refusal(IN_EUROPE, framework(OfferConstraints.NONE, FrameworkCapability.REGION_AWARE), far))
                 .isEmpty();
         assertThat(refusal(IN_EUROPE, framework(OfferConstraints.NONE), agent(Optional.empty(), 0)))

@@ -75,7 +75,8 @@ public final class HazelcastGrid implements GridMember {
         pages = instance.getMap(MemberConfig.PAGES);
         instance.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleState.SHUTDOWN && !closed) {
-                onThread(() -> onEnd.accept("The grid member shut down unexpectedly; see earlier log messages for the cause."));
+                onThread(() -> onEnd.accept(
+                        "The grid member shut down unexpectedly; see earlier log messages for the cause."));
             }
         });
     }

@@ -76,7 +76,9 @@ final class MasterConnection implements WebSocket.Listener {
         if (cause instanceof WebSocketHandshakeException refused) {
             int status = refused.getResponse().statusCode();
             return switch (status) {
-                case 503 -> "The master at %s is not the leader yet, or has reached its connection limit.".formatted(master.getAuthority());
+                case 503 ->
+                    "The master at %s is not the leader yet, or has reached its connection limit."
+                            .formatted(master.getAuthority());
                 case 404 ->
                     "The server at %s does not accept plugin hosts: it is not a master, or its version is too old."
                             .formatted(master.getAuthority());

@@ -202,9 +202,8 @@ public final class PluginProcess implements AutoCloseable {
                 } else if (lostNanos == 0) {
                     lostNanos = System.nanoTime();
                 } else if (System.nanoTime() - lostNanos > STUCK_MAX.toNanos()) {
-                    say.accept(
-                            "The connection was lost (%s) and plugin '%s' is stuck in a callback; exiting."
-                                    .formatted(connection.lost().get(), zip.id().value()));
+                    say.accept("The connection was lost (%s) and plugin '%s' is stuck in a callback; exiting."
+                            .formatted(connection.lost().get(), zip.id().value()));
                     onStuck.run();
                     return;
                 }

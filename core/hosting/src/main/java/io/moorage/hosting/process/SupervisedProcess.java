@@ -28,7 +28,8 @@ public final class SupervisedProcess {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         var secret = in.readLine();
         if (secret == null || args.length != 5) {
-            System.out.println("This process is meant to be started by a master. To host a plugin manually, run 'moor plugin host'.");
+            System.out.println(
+                    "This process is meant to be started by a master. To host a plugin manually, run 'moor plugin host'.");
             System.exit(REFUSED);
             return;
         }

@@ -134,7 +134,8 @@ final class AgentSession {
     /** From any thread. What a peer does not read is bounded: beyond it the link is closed. */
     void send(ToAgent message) {
         if (outboundMessages.incrementAndGet() > AgentLinkConfig.OUTBOUND_MESSAGES_MAX) {
-            close("The agent is not keeping up: %d messages are queued.".formatted(AgentLinkConfig.OUTBOUND_MESSAGES_MAX));
+            close("The agent is not keeping up: %d messages are queued."
+                    .formatted(AgentLinkConfig.OUTBOUND_MESSAGES_MAX));
             return;
         }
         outbound.add(message);
@@ -302,7 +303,8 @@ final class AgentSession {
 
     private void register(ToMaster.Register register) {
         if (stage != Stage.EXPECTS_REGISTER) {
-            violate("Unexpected registration: an agent must send one hello and one registration, and can only register again once it has an ID.");
+            violate(
+                    "Unexpected registration: an agent must send one hello and one registration, and can only register again once it has an ID.");
             return;
         }
         var problem = RegistrationCheck.problem(register);

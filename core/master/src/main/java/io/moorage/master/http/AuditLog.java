@@ -137,8 +137,8 @@ public final class AuditLog implements AutoCloseable {
         } catch (RejectedExecutionException closed) {
             written = Future.failedFuture(new IOException("the master is shutting down", closed));
         }
-        return written.onFailure(
-                broken -> LOG.error("Cannot write to the audit log ({}). Missing entry: {}", broken.getMessage(), line));
+        return written.onFailure(broken ->
+                LOG.error("Cannot write to the audit log ({}). Missing entry: {}", broken.getMessage(), line));
     }
 
     /** After Vert.x, whose threads write. */

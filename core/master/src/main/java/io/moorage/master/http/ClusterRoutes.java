@@ -104,7 +104,8 @@ final class ClusterRoutes {
                                         () -> Answers.refuse(context, 403, answer.problem())))
                         .onFailure(error -> {
                             if (error instanceof DecodeException || error instanceof ClassCastException) {
-                                Answers.refuse(context, 400, "The request body must be a JSON object with string values.");
+                                Answers.refuse(
+                                        context, 400, "The request body must be a JSON object with string values.");
                             } else {
                                 context.fail(error);
                             }

@@ -131,7 +131,8 @@ final class FileRoutes {
         var taskId = new TaskId(context.pathParam("taskId"));
         var path = Optional.ofNullable(context.request().getParam("path")).orElse("");
         if (path.length() > PATH_LENGTH_MAX || path.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("The path must be at most %d characters long.".formatted(PATH_LENGTH_MAX));
+            throw new IllegalArgumentException(
+                    "The path must be at most %d characters long.".formatted(PATH_LENGTH_MAX));
         }
         if (!authority.sandbox(Caller.of(context), frameworkId)) {
             Answers.refuse(

@@ -45,7 +45,10 @@ final class MetricsText {
 
     private void loop(MasterLoop loop) {
         var statistics = loop.statistics();
-        counter("moorage_turns_total", "Turns (batches of state changes) published.", statistics.turns().get());
+        counter(
+                "moorage_turns_total",
+                "Turns (batches of state changes) published.",
+                statistics.turns().get());
         counter(
                 "moorage_preempted_tasks_total",
                 "Tasks preempted to meet a role's guarantee.",
@@ -54,7 +57,10 @@ final class MetricsText {
                 "moorage_commits_total",
                 "Commands committed.",
                 statistics.commits().count());
-        quantiles("moorage_loop_lag_seconds", "Time that messages wait before the main loop handles them.", statistics.lag());
+        quantiles(
+                "moorage_loop_lag_seconds",
+                "Time that messages wait before the main loop handles them.",
+                statistics.lag());
         quantiles("moorage_commit_seconds", "Time from registry append to commit.", statistics.commits());
         gauge("moorage_parked_turns", "Turns waiting to be committed.", statistics.parkedTurns());
         head("moorage_mailbox_depth", "gauge", "Messages queued for the main loop.");
@@ -126,12 +132,12 @@ final class MetricsText {
     }
 
     private void allocator(AllocatorStatus status) {
-        counter(
-                "moorage_allocator_plans_total",
-                "Allocator plugin plans applied.",
-                status.plans());
+        counter("moorage_allocator_plans_total", "Allocator plugin plans applied.", status.plans());
         counter("moorage_allocator_offers_total", "Offers created from allocator plugin plans.", status.offers());
-        counter("moorage_allocator_cut_total", "Offers that were smaller than the allocator plugin planned.", status.cut());
+        counter(
+                "moorage_allocator_cut_total",
+                "Offers that were smaller than the allocator plugin planned.",
+                status.cut());
         counter(
                 "moorage_allocator_failures_total",
                 "Fallbacks from the allocator plugin to the built-in allocator.",
@@ -168,12 +174,21 @@ final class MetricsText {
         }
         gauge("moorage_grid_members", "Grid members, including this master.", status.members());
         gauge("moorage_grid_lag_turns", "Published turns not yet confirmed in the ring buffer.", status.lagTurns());
-        gauge("moorage_grid_lag_seconds", "Age of the oldest turn not yet confirmed in the ring buffer.", status.lagMillis() / 1e3);
-        counter("moorage_grid_failures_total", "Failed starts and unexpected shutdowns of the grid member.", status.failures());
+        gauge(
+                "moorage_grid_lag_seconds",
+                "Age of the oldest turn not yet confirmed in the ring buffer.",
+                status.lagMillis() / 1e3);
+        counter(
+                "moorage_grid_failures_total",
+                "Failed starts and unexpected shutdowns of the grid member.",
+                status.failures());
         status.writer().ifPresent(writer -> {
             gauge("moorage_ring_entries", "Entries in the ring buffer.", writer.entries());
             gauge("moorage_ring_bytes", "Total size of the ring buffer entries.", writer.bytes());
-            counter("moorage_ring_appended_total", "Entries appended to the ring buffer in this term.", writer.appended());
+            counter(
+                    "moorage_ring_appended_total",
+                    "Entries appended to the ring buffer in this term.",
+                    writer.appended());
             gauge("moorage_grid_pages", "State snapshot pages stored in the grid.", writer.pages());
         });
     }

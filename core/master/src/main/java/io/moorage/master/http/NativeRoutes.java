@@ -241,10 +241,12 @@ public final class NativeRoutes {
     private static void webSocket(RoutingContext context, String who, boolean open, Consumer<ServerWebSocket> accept) {
         var request = context.request();
         if (!"websocket".equalsIgnoreCase(request.getHeader("upgrade"))) {
-            Answers.message(request.response(), 400, "This path only accepts %s connections over WebSocket.".formatted(who));
+            Answers.message(
+                    request.response(), 400, "This path only accepts %s connections over WebSocket.".formatted(who));
         } else if (!open) {
             Answers.later(
-                    request.response(), "This master is not the leader, or has reached its %s connection limit.".formatted(who));
+                    request.response(),
+                    "This master is not the leader, or has reached its %s connection limit.".formatted(who));
         } else {
             request.toWebSocket()
                     .onSuccess(accept::accept)

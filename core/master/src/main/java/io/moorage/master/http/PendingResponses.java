@@ -157,10 +157,7 @@ public final class PendingResponses implements RequestWatcher {
                 }
             });
         } catch (IllegalArgumentException e) {
-            LOG.warn(
-                    "Plugin '{}' returned an invalid HTTP status or header.",
-                    entry.answerer.name(),
-                    e);
+            LOG.warn("Plugin '{}' returned an invalid HTTP status or header.", entry.answerer.name(), e);
             out.headers().clear();
             Answers.message(
                     out, 500, "Plugin '%s' returned an invalid HTTP response.".formatted(entry.answerer.name()));

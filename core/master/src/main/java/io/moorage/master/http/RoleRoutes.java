@@ -164,7 +164,8 @@ final class RoleRoutes {
     private static SortedMap<String, Scalar> amounts(JsonObject body, String field) {
         var amounts = new TreeMap<String, Scalar>();
         if (!(body.getValue(field, new JsonObject()) instanceof JsonObject given)) {
-            throw new IllegalArgumentException("'%s' must be an object that maps resource names to amounts.".formatted(field));
+            throw new IllegalArgumentException(
+                    "'%s' must be an object that maps resource names to amounts.".formatted(field));
         }
         for (var name : given.fieldNames()) {
             amounts.put(name, Scalar.of(number(given, name)));

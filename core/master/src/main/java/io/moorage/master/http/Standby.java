@@ -122,7 +122,10 @@ public final class Standby {
     private static ProxyResponse unanswered(ProxyContext context, Throwable broken) {
         var method = context.request().getMethod();
         LOG.debug(
-                "The leader did not respond to '{} {}'.", method, context.request().getURI(), broken);
+                "The leader did not respond to '{} {}'.",
+                method,
+                context.request().getURI(),
+                broken);
         boolean nothingDone =
                 method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) || broken instanceof ConnectException;
         var sentence = "Cannot reach the leading master." + (nothingDone ? "" : Answers.UNKNOWN);

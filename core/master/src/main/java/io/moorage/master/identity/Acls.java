@@ -164,7 +164,8 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
                     });
             return new Acls(permissive, known, Set.of(), true);
         } catch (DecodeException | ClassCastException e) {
-            throw new IllegalArgumentException("The ACLs must be a JSON object that maps actions to lists of rules.", e);
+            throw new IllegalArgumentException(
+                    "The ACLs must be a JSON object that maps actions to lists of rules.", e);
         }
     }
 
@@ -190,7 +191,7 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
                             .map(String.class::cast)
                             .collect(Collectors.toUnmodifiableSet()));
         }
-        throw new IllegalArgumentException(
-                "'%s' in a rule for '%s' has unknown type '%s'; expected SOME, ANY or NONE.".formatted(field, key, type));
+        throw new IllegalArgumentException("'%s' in a rule for '%s' has unknown type '%s'; expected SOME, ANY or NONE."
+                .formatted(field, key, type));
     }
 }

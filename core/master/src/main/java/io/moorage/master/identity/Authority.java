@@ -150,8 +150,9 @@ public final class Authority {
         boolean allowed = !(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command);
         return allowed
                 ? Optional.empty()
-                : Optional.of("'%s' is not authorized to perform this action. Ask an administrator to update the master's ACLs."
-                        .formatted(caller.principal().orElse("anonymous")));
+                : Optional.of(
+                        "'%s' is not authorized to perform this action. Ask an administrator to update the master's ACLs."
+                                .formatted(caller.principal().orElse("anonymous")));
     }
 
     private boolean allows(Caller caller, Command command) {

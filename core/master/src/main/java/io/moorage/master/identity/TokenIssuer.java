@@ -31,7 +31,8 @@ public final class TokenIssuer {
                     "A principal must be 1 to 255 characters long, without whitespace, colons, quotes or backslashes.");
         }
         if (life.compareTo(LIFE_MIN) < 0 || life.compareTo(LIFE_MAX) > 0) {
-            throw new IllegalArgumentException("The token lifetime must be between 1 second and %d days.".formatted(LIFE_MAX.toDays()));
+            throw new IllegalArgumentException(
+                    "The token lifetime must be between 1 second and %d days.".formatted(LIFE_MAX.toDays()));
         }
         if (roles.size() > ROLES_MAX) {
             throw new IllegalArgumentException(

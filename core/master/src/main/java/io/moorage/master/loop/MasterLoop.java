@@ -233,7 +233,10 @@ public final class MasterLoop implements AutoCloseable {
         end("A newer term has started.");
         long number = ++leaderships;
         newTermDeadline = Optional.empty();
-        LOG.info("This master is now the leader of cluster '{}' in term {}.", epoch.clusterId().value(), epoch.term());
+        LOG.info(
+                "This master is now the leader of cluster '{}' in term {}.",
+                epoch.clusterId().value(),
+                epoch.term());
         var beginning = new Leadership(
                 epoch,
                 image.decided(),

@@ -188,7 +188,10 @@ public final class RecordStream {
     }
 
     private void tooSlow() {
-        LOG.info("{} is reading too slowly and will be disconnected: {} events are queued.", reader.name(), reader.unwrittenMax());
+        LOG.info(
+                "{} is reading too slowly and will be disconnected: {} events are queued.",
+                reader.name(),
+                reader.unwrittenMax());
         cutOff();
     }
 

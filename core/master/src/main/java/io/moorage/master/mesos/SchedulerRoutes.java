@@ -129,7 +129,10 @@ public final class SchedulerRoutes {
             return;
         }
         if (describes(call) && body.length() > DESCRIPTION_BYTES_MAX) {
-            refuse(context, 400, "The framework description must be at most %d bytes.".formatted(DESCRIPTION_BYTES_MAX));
+            refuse(
+                    context,
+                    400,
+                    "The framework description must be at most %d bytes.".formatted(DESCRIPTION_BYTES_MAX));
         } else if (CallRules.subscribes(call)) {
             FrameworkAudit.owe(audit, context, call);
             subscribe(context, epoch.get(), call, permissions);

@@ -122,8 +122,8 @@ final class OperatorOrders {
                                 volume(body),
                                 addition.stream()
                                         .findFirst()
-                                        .orElseThrow(
-                                                () -> new IllegalArgumentException("'addition' must be greater than 0"))));
+                                        .orElseThrow(() ->
+                                                new IllegalArgumentException("'addition' must be greater than 0"))));
             }
             case "SHRINK_VOLUME" ->
                 converted(

@@ -89,7 +89,8 @@ public final class OrderDesk {
 
         @Override
         public void unknown(RoutingContext request, String sentence) {
-            MesosAnswers.later(request, sentence + " The request may or may not have taken effect; check before retrying.");
+            MesosAnswers.later(
+                    request, sentence + " The request may or may not have taken effect; check before retrying.");
         }
 
         @Override

@@ -141,7 +141,11 @@ public final class AllocatorHost implements AutoCloseable {
             failures++;
             reason = judged.failed().get();
             var stack = guard.becameLate(PLAN_TIMEOUT) ? guard.stack() : "";
-            LOG.warn("Allocator '{}' is temporarily suspended; using the built-in allocator: {}.{}", name(), reason, stack);
+            LOG.warn(
+                    "Allocator '{}' is temporarily suspended; using the built-in allocator: {}.{}",
+                    name(),
+                    reason,
+                    stack);
             return;
         }
         plans++;

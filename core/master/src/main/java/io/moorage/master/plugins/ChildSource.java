@@ -96,7 +96,8 @@ final class ChildSource implements PluginSource {
 
     private synchronized ChildProcess started() throws IOException, PluginRefusedException, AwaitedException {
         if (closed) {
-            throw new PluginRefusedException("Plugin '%s' is no longer configured to run in this process.".formatted(id().value()));
+            throw new PluginRefusedException(
+                    "Plugin '%s' is no longer configured to run in this process.".formatted(id().value()));
         }
         var child = process;
         if (child == null) {

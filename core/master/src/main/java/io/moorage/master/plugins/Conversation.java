@@ -149,7 +149,8 @@ final class Conversation {
             requests.fail(
                     requested.requestId(),
                     500,
-                    "Plugin '%s' failed to handle this request.".formatted(plugin.id().value()));
+                    "Plugin '%s' failed to handle this request."
+                            .formatted(plugin.id().value()));
         } else if (event instanceof SchedulerEvent.Offers offers) {
             // Nobody else would have them until they time out.
             var ids = offers.offers().stream().map(Offer::id).toList();

@@ -21,8 +21,8 @@ final class GatheredBatch {
     static Optional<String> problem(Batch batch) {
         int calls = batch.calls().size();
         if (calls > PluginHostConfig.BATCH_CALLS_MAX) {
-            return Optional.of("The plugin's batch has %d calls (limit %d)."
-                    .formatted(calls, PluginHostConfig.BATCH_CALLS_MAX));
+            return Optional.of(
+                    "The plugin's batch has %d calls (limit %d).".formatted(calls, PluginHostConfig.BATCH_CALLS_MAX));
         }
         long bytes = bytes(batch);
         return bytes <= PluginHostConfig.BATCH_PUT_BYTES_MAX

@@ -128,7 +128,8 @@ public final class HostLinks {
             if (place == null || place.secret().isEmpty()) {
                 if (!bringers.test(hello.secret())) {
                     return Optional.of(new ToHost.Refused(
-                            "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.", true));
+                            "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.",
+                            true));
                 }
                 hello = hello.withoutSecret();
             }

@@ -108,7 +108,8 @@ final class HostSession {
     @SuppressWarnings("NullAway") // what arrives may lack what its record requires; that is checked here
     private void hello(Buffer message) {
         if (message.length() > HELLO_BYTES_MAX) {
-            violate("The first message is too large: %d bytes (limit %d).".formatted(message.length(), HELLO_BYTES_MAX));
+            violate("The first message is too large: %d bytes (limit %d)."
+                    .formatted(message.length(), HELLO_BYTES_MAX));
             return;
         }
         try {
@@ -188,8 +189,9 @@ final class HostSession {
     private static Buffer bytes(ToHost message) {
         var bytes = HostProtocol.TO_HOST.encode(message);
         if (bytes.length > HostProtocol.MESSAGE_BYTES_MAX) {
-            throw new RemoteFailureException("The message is too large to send to the plugin process: %d bytes (limit %d)."
-                    .formatted(bytes.length, HostProtocol.MESSAGE_BYTES_MAX));
+            throw new RemoteFailureException(
+                    "The message is too large to send to the plugin process: %d bytes (limit %d)."
+                            .formatted(bytes.length, HostProtocol.MESSAGE_BYTES_MAX));
         }
         return Buffer.buffer(bytes);
     }

@@ -72,8 +72,9 @@ final class PathPrefixes {
                     || prefix.length() > LENGTH_MAX
                     || !prefix.startsWith("/")
                     || prefix.endsWith("/")) {
-                return Optional.of("The plugin claims invalid path '%s': a path must start with a slash and must not end with one."
-                        .formatted(prefix));
+                return Optional.of(
+                        "The plugin claims invalid path '%s': a path must start with a slash and must not end with one."
+                                .formatted(prefix));
             }
             if (Stream.concat(OURS.stream(), MESOS.stream()).anyMatch(ours -> overlap(prefix, ours))
                     && !itsOwn(id, prefix)) {

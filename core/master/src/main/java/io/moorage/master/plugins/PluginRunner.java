@@ -102,8 +102,7 @@ final class PluginRunner {
             owner.awaited(this, String.valueOf(e.getMessage()));
             return false;
         } catch (Throwable e) {
-            var sentence =
-                    "Cannot load plugin '%s': %s".formatted(source.id().value(), PluginFailure.sentence(e));
+            var sentence = "Cannot load plugin '%s': %s".formatted(source.id().value(), PluginFailure.sentence(e));
             LOG.warn("{}", sentence, PluginFailure.of(e));
             owner.notOpened(this, sentence);
             return false;

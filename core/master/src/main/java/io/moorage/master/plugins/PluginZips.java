@@ -153,8 +153,7 @@ final class PluginZips implements AutoCloseable {
             if (!zip.sha256().equalsIgnoreCase(sha256)) {
                 throw new PluginActionException(
                         RefusalCode.CALLER_STALE,
-                        "'%s' has SHA-256 %s; expected %s. Copy the file again."
-                                .formatted(file, zip.sha256(), sha256));
+                        "'%s' has SHA-256 %s; expected %s. Copy the file again.".formatted(file, zip.sha256(), sha256));
             }
             return zip;
         } catch (PluginRefusedException e) {

@@ -63,7 +63,8 @@ final class RemoteSource implements PluginSource {
         return opened(
                 place,
                 lost,
-                "No process has hosted the plugin since %s. Start one with 'moor plugin host FILE'.".formatted(awaitedSince()),
+                "No process has hosted the plugin since %s. Start one with 'moor plugin host FILE'."
+                        .formatted(awaitedSince()),
                 this::ended);
     }
 

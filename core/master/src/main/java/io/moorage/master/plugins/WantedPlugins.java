@@ -279,7 +279,10 @@ final class WantedPlugins implements AutoCloseable {
                     .whenComplete((done, error) -> run(() -> {
                         release(id);
                         if (error != null) {
-                            LOG.warn("Cannot move plugin '{}' to its configured process: {}", id.value(), error.getMessage());
+                            LOG.warn(
+                                    "Cannot move plugin '{}' to its configured process: {}",
+                                    id.value(),
+                                    error.getMessage());
                         }
                     }));
         } catch (PluginActionException | IOException e) {

@@ -41,7 +41,10 @@ class PathPrefixesTest {
                 "/metrics/x"
             })
     void shouldKeepThePathsThatAreTheMastersOwn(String path) {
-        assertThat(problem("batch", path)).get().asString().contains("'" + path + "', which is reserved for the master");
+        assertThat(problem("batch", path))
+                .get()
+                .asString()
+                .contains("'" + path + "', which is reserved for the master");
     }
 
     @ParameterizedTest

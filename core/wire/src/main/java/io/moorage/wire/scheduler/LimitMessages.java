@@ -31,7 +31,8 @@ final class LimitMessages {
         double requested = resources.flattened().thousandths(name) / THOUSAND;
         if (requested == 0) {
             throw new IllegalArgumentException(
-                    "Task has a limit for '%1$s' but does not request any. Add '%1$s' to its resources.".formatted(name));
+                    "Task has a limit for '%1$s' but does not request any. Add '%1$s' to its resources."
+                            .formatted(name));
         }
         if (!(limit >= requested)) { // no number is not enough either
             throw new IllegalArgumentException(

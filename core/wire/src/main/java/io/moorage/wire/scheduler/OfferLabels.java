@@ -39,7 +39,8 @@ final class OfferLabels {
             changed = changed.with(new OfferSlice(size.getFirst(), count(labels.getOrDefault(SLICES, "1"))));
         } else if (labels.containsKey(SLICES)) {
             throw new IllegalArgumentException(
-                    "Label '%s' sets the number of slices, but the slice size is missing. Add '%s'.".formatted(SLICES, SLICE));
+                    "Label '%s' sets the number of slices, but the slice size is missing. Add '%s'."
+                            .formatted(SLICES, SLICE));
         }
         return changed;
     }

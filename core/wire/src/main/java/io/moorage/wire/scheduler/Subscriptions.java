@@ -78,8 +78,7 @@ public final class Subscriptions {
             return new Verdict.Refused(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header");
         }
         if (byIncarnation.size() >= STREAMS_MAX) {
-            return new Verdict.Refused(
-                    503, "Too many framework streams (limit %d).".formatted(STREAMS_MAX));
+            return new Verdict.Refused(503, "Too many framework streams (limit %d).".formatted(STREAMS_MAX));
         }
         var subscribe = call.message("subscribe").orElseThrow();
         try {

@@ -210,7 +210,8 @@ final class TaskMessages {
             throw unserved("volumes other than host volumes", "Specify a host_path.");
         }
         return new ContainerInfo.Volume(
-                volume.text("host_path").orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
+                volume.text("host_path")
+                        .orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
                 volume.text("container_path").orElseThrow(),
                 volume.text("mode").filter("RO"::equals).isPresent());
     }
