@@ -15,7 +15,7 @@ root=$(cd "$here/../.." && pwd -P)
 built=${1:-$root/distribution/launcher/target}
 target=$here/target
 
-[ "$(uname -s)" = Linux ] || fail "it brings a runtime for Linux, linked on Linux, and this is $(uname -s)."
+[ "$(uname -s)" = Linux ] || fail "Cannot build the archive on $(uname -s): its Java runtime must be linked on Linux."
 [ -d "$built/plugins" ] || fail "'$built' holds no build. Run ./moor dist, which builds first."
 
 case $(uname -m) in

@@ -24,9 +24,9 @@ if [ "${1:-}" = --context-only ]; then
 fi
 tag=${1:-moorage:test}
 
-[ "$(uname -s)" = Linux ] || fail "an image for Linux is made of the files of a Linux host, and this is $(uname -s)."
+[ "$(uname -s)" = Linux ] || fail "Cannot build the image on $(uname -s): it copies files from a Linux host."
 [ -d "$launcher/plugins" ] ||
-  fail "distribution/launcher is not built. Run: mvn -B -DskipTests -pl distribution/launcher -am package"
+  fail "distribution/launcher is not built. Run ./moor build."
 
 copy_with_links() {
   local file=$1 at=$2
