@@ -174,7 +174,7 @@ function Exit({ exit, show }: { exit: { taskId: string; sentence: string; at: st
       <p class="dim">
         {since(exit.at, now)} ·{' '}
         <button type="button" class="link" onClick={show}>
-          What {taskName(exit.taskId)} left
+          Sandbox of {taskName(exit.taskId)}
         </button>
       </p>
     </li>

@@ -16,7 +16,8 @@ final class AgentOptions {
     @Option(
             names = "--runtime",
             paramLabel = "KIND",
-            description = "task runtime: process, docker, or auto to detect what this host supports (default: ${DEFAULT-VALUE})")
+            description =
+                    "task runtime: process, docker, or auto to detect what this host supports (default: ${DEFAULT-VALUE})")
     private RuntimeChoice runtime = RuntimeChoice.auto;
 
     @Option(
@@ -28,10 +29,16 @@ final class AgentOptions {
     @Option(names = "--attributes", paramLabel = "TEXT", description = "agent attributes, such as 'rack:r1;zone:z'")
     private String attributes = "";
 
-    @Option(names = "--ip", paramLabel = "IP", description = "IP address at which task ports are reachable (default: 127.0.0.1)")
+    @Option(
+            names = "--ip",
+            paramLabel = "IP",
+            description = "IP address at which task ports are reachable (default: 127.0.0.1)")
     private Optional<String> ip = Optional.empty();
 
-    @Option(names = "--hostname", paramLabel = "NAME", description = "hostname that the agent reports (default: this host's name)")
+    @Option(
+            names = "--hostname",
+            paramLabel = "NAME",
+            description = "hostname that the agent reports (default: this host's name)")
     private Optional<String> hostname = Optional.empty();
 
     @Option(
@@ -58,8 +65,7 @@ final class AgentOptions {
             arity = "0..1",
             defaultValue = "true",
             fallbackValue = "true",
-            description =
-                    "run Mesos framework tasks as the user they specify; requires an agent running as root "
+            description = "run Mesos framework tasks as the user they specify; requires an agent running as root "
                     + "(default: ${DEFAULT-VALUE})")
     private boolean switchUser;
 

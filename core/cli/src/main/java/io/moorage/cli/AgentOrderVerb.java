@@ -67,8 +67,7 @@ abstract class AgentOrderVerb extends AskingVerb {
 
     @Command(
             name = "mark-gone",
-            description =
-                    "Permanently remove an agent with its tasks, reservations and volumes.",
+            description = "Permanently remove an agent with its tasks, reservations and volumes.",
             footer = {"", "This cannot be undone. If the agent reconnects, it kills its tasks and exits."})
     static final class MarkGone extends AgentOrderVerb {
         MarkGone(Surroundings surroundings) {

@@ -33,7 +33,11 @@ final class AgentVerb extends HostVerb {
         join
     }
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "join", description = "join a cluster with a token, then start the agent")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "join",
+            description = "join a cluster with a token, then start the agent")
     private Optional<Action> action = Optional.empty();
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "TOKEN", description = "join token from 'moor cluster token'")
@@ -62,8 +66,7 @@ final class AgentVerb extends HostVerb {
             negatable = true,
             arity = "0..1",
             fallbackValue = "true",
-            description =
-                    "require authentication on the agent's port, checked by the masters (default: on if the "
+            description = "require authentication on the agent's port, checked by the masters (default: on if the "
                     + "agent has a certificate)")
     private boolean authenticate;
 

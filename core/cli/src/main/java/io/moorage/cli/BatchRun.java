@@ -42,7 +42,9 @@ final class BatchRun {
         verb.answer(json);
         verb.say("+ %s".formatted(job.id()));
         verb.say("Would run %s, at most %d at a time."
-                .formatted(Words.count(job.tasks(), "task"), job.json().at("/definition/concurrency").asInt()));
+                .formatted(
+                        Words.count(job.tasks(), "task"),
+                        job.json().at("/definition/concurrency").asInt()));
         never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
         return ExitCode.OK;
     }
@@ -79,7 +81,7 @@ final class BatchRun {
                 "Cannot submit the batch job in '%s'.".formatted(file),
                 answer.conflict()
                         ? "Inspect the job with 'moor batch status ID', rerun failed tasks with 'moor batch retry "
-                    + "ID', or remove it with 'moor batch cancel ID'."
+                                + "ID', or remove it with 'moor batch cancel ID'."
                         : "Fix the file and retry.");
     }
 

@@ -59,7 +59,8 @@ abstract class ChangingVerb extends AskingVerb {
                     : following.until(before.id(), Duration.ofSeconds(timeoutSeconds));
             answer(after.json());
             if (!detach) {
-                say("%s is running: %d of %s.".formatted(after.id(), after.running(), Words.count(after.instances(), "instance")));
+                say("%s is running: %d of %s."
+                        .formatted(after.id(), after.running(), Words.count(after.instances(), "instance")));
             }
         }
         return ExitCode.OK;

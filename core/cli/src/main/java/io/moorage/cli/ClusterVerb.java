@@ -97,7 +97,8 @@ final class ClusterVerb extends Verb {
                     String.valueOf(refused.getMessage()),
                     "To create a separate cluster, choose another file with --cluster-secret FILE.");
         }
-        say("Wrote the cluster secret to '%s'. Anyone who can read it has full access to the cluster.".formatted(secretFile()));
+        say("Wrote the cluster secret to '%s'. Anyone who can read it has full access to the cluster."
+                .formatted(secretFile()));
         say("On this host:      moor master --http ADDRESS:5050 --cluster-secret %s".formatted(secretFile()));
         say("Then:              moor cluster token --master ADDRESS:5050");
         say("On another host:   moor agent join TOKEN");

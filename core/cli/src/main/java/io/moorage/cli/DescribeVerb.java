@@ -75,7 +75,8 @@ final class DescribeVerb extends AskingVerb {
                         app.instances(),
                         app.checked() ? ", %d healthy".formatted(app.healthy()) : ""));
         say("  command     " + command(app));
-        say("  resources   %s cpus, %s per instance".formatted(Words.number(app.cpus()), Words.mebibytes(app.memMib())));
+        say("  resources   %s cpus, %s per instance"
+                .formatted(Words.number(app.cpus()), Words.mebibytes(app.memMib())));
         say("  changed     %s; instances replaced %s"
                 .formatted(Words.relative(app.version(), now()), Words.relative(app.configVersion(), now())));
         app.explanation().sentences().stream().skip(1).forEach(sentence -> say("  reason      " + sentence));

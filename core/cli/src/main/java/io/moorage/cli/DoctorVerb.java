@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-@Command(name = "doctor", description = "Check the client, masters and agents for problems; exits with 0 if there are none.")
+@Command(
+        name = "doctor",
+        description = "Check the client, masters and agents for problems; exits with 0 if there are none.")
 final class DoctorVerb extends AskingVerb {
     private static final long DATA_FREE_BYTES_MIN = 1L << 30;
 
@@ -54,7 +56,8 @@ final class DoctorVerb extends AskingVerb {
     }
 
     private void examine(MasterClient master) {
-        master.get("/health").orFail("The master at %s is unhealthy.".formatted(master.address()), "Check the master's log.");
+        master.get("/health")
+                .orFail("The master at %s is unhealthy.".formatted(master.address()), "Check the master's log.");
         good("master", "reachable at %s.".formatted(master.address().url()));
         Answer ready = master.get("/moorage/v1/ready");
         if (ready.ok()) {

@@ -10,8 +10,7 @@ final class DomainOption {
     @Option(
             names = "--domain",
             paramLabel = "REGION/ZONE",
-            description =
-                    "fault domain of this host; agents outside the master's region are offered only to "
+            description = "fault domain of this host; agents outside the master's region are offered only to "
                     + "region-aware frameworks, and an agent can have a domain only if its master has one")
     private String domain = "";
 

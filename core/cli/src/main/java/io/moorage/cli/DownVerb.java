@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
 
 @Command(name = "down", description = "Stop the cluster started by 'moor up' and kill its tasks.")
 final class DownVerb extends Verb {
-    @Option(names = "--data", paramLabel = "DIR", description = "data directory of the cluster (default: that of the most recent 'moor up')")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "data directory of the cluster (default: that of the most recent 'moor up')")
     private Optional<Path> data = Optional.empty();
 
     @Option(names = "--keep-tasks", description = "leave tasks running; the next 'moor up' recovers them")

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "explain",
-        description =
-                "Explain why work is waiting: which rule rejected which agent, and what would have to change.")
+        description = "Explain why work is waiting: which rule rejected which agent, and what would have to change.")
 final class ExplainVerb extends AskingVerb {
     private static final String SERVICE = "service";
     private static final String FRAMEWORK = "framework";

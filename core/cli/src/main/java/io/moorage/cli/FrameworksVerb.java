@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-@Command(
-        name = "frameworks",
-        description = "List frameworks with their allocated resources and outstanding offers.")
+@Command(name = "frameworks", description = "List frameworks with their allocated resources and outstanding offers.")
 final class FrameworksVerb extends AskingVerb {
     FrameworksVerb(Surroundings surroundings) {
         super(surroundings);
@@ -22,8 +20,8 @@ final class FrameworksVerb extends AskingVerb {
 
     @Override
     ExitCode run() {
-        Answer state =
-                master().get("/moorage/v1/state").orFail("Cannot list the frameworks.", "Run 'moor doctor' to diagnose the problem.");
+        Answer state = master().get("/moorage/v1/state")
+                .orFail("Cannot list the frameworks.", "Run 'moor doctor' to diagnose the problem.");
         JsonNode frameworks = state.json().path("frameworks");
         answer(Json.object().set("frameworks", frameworks));
         var table = new Table(

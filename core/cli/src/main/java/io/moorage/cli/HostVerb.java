@@ -22,9 +22,7 @@ abstract class HostVerb extends Verb {
             description = "read flags from a properties file, with lines such as http=127.0.0.1:5050")
     private Optional<Path> config = Optional.empty();
 
-    @Option(
-            names = "--insecure-listen",
-            description = "allow non-loopback addresses without authentication")
+    @Option(names = "--insecure-listen", description = "allow non-loopback addresses without authentication")
     private boolean insecureListen;
 
     HostVerb(Surroundings surroundings) {

@@ -18,7 +18,9 @@ import picocli.CommandLine.Option;
 final class IdentityOptions {
     private static final String FILE = "file://";
 
-    @Option(names = "--authenticate", description = "require authentication for all requests; sets all three --authenticate-http-* flags")
+    @Option(
+            names = "--authenticate",
+            description = "require authentication for all requests; sets all three --authenticate-http-* flags")
     private boolean everybody;
 
     @Option(

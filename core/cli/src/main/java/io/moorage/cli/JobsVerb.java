@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "jobs",
-        description =
-                "List cron jobs, or show one job's upcoming runs, reasons for waiting and history.")
+        description = "List cron jobs, or show one job's upcoming runs, reasons for waiting and history.")
 final class JobsVerb extends AskingVerb {
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "job name")
     private String name = "";
@@ -69,8 +68,7 @@ final class JobsVerb extends AskingVerb {
     }
 
     private ExitCode change(Jobs jobs, BiFunction<Jobs, String, Answer> change, String done) {
-        change.apply(jobs, name)
-                .orFail("Cannot update job '%s'.".formatted(name), "List the jobs with 'moor jobs'.");
+        change.apply(jobs, name).orFail("Cannot update job '%s'.".formatted(name), "List the jobs with 'moor jobs'.");
         answer(Json.object().put("name", name));
         say("Job '%s' %s.".formatted(name, done));
         return ExitCode.OK;

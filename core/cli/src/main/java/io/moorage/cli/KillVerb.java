@@ -12,9 +12,7 @@ import io.moorage.cli.text.Words;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "kill",
-        description = "Kill a task, or all tasks of an app or cron job; apps replace killed tasks.")
+@Command(name = "kill", description = "Kill a task, or all tasks of an app or cron job; apps replace killed tasks.")
 final class KillVerb extends AskingVerb {
     @Parameters(paramLabel = "ID", description = "ID of an app, one of its tasks, or a cron job")
     private String id = "";
@@ -30,8 +28,7 @@ final class KillVerb extends AskingVerb {
             case Lookup.Target.ATask found -> {
                 Answer answer = services.kill(found.task())
                         .orFail(
-                                "Cannot kill task '%s'."
-                                        .formatted(found.task().id()),
+                                "Cannot kill task '%s'.".formatted(found.task().id()),
                                 "List running tasks with 'moor ps --tasks'.");
                 answer(answer.json());
                 say("Stopping %s on %s; %s will start a replacement."

@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
-        description =
-                "Print the output of a task, all tasks of an app or batch job, or a cron job's latest run.")
+        description = "Print the output of a task, all tasks of an app or batch job, or a cron job's latest run.")
 final class LogsVerb extends AskingVerb {
     /** Each that is followed has a connection and a thread of its own. */
     private static final int TASKS_MAX = 50;

@@ -50,7 +50,10 @@ final class MaintenanceVerb extends AskingVerb {
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "MACHINE", description = "hostname or IP address")
     private List<String> machines = new ArrayList<>();
 
-    @Option(names = "--start", paramLabel = "TIME", description = "for schedule: start time, such as 2026-01-31T22:00:00Z or +2h")
+    @Option(
+            names = "--start",
+            paramLabel = "TIME",
+            description = "for schedule: start time, such as 2026-01-31T22:00:00Z or +2h")
     private Optional<String> start = Optional.empty();
 
     @Option(
@@ -59,7 +62,10 @@ final class MaintenanceVerb extends AskingVerb {
             description = "for schedule: length of the window, such as 30m or 2h (default: open-ended)")
     private Optional<String> duration = Optional.empty();
 
-    @Option(names = "--file", paramLabel = "FILE", description = "for schedule: JSON file that replaces the entire schedule")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "for schedule: JSON file that replaces the entire schedule")
     private Optional<Path> file = Optional.empty();
 
     MaintenanceVerb(Surroundings surroundings) {
@@ -186,7 +192,7 @@ final class MaintenanceVerb extends AskingVerb {
         return FailedException.usage(
                 "Invalid value for %s: '%s'.".formatted(option, text),
                 "A duration is a number followed by s, m, h or d. A start time is +DURATION or a timestamp "
-                    + "such as 2026-01-31T22:00:00Z.",
+                        + "such as 2026-01-31T22:00:00Z.",
                 "moor maintenance schedule MACHINE --start +2h --duration 1h");
     }
 
@@ -195,7 +201,9 @@ final class MaintenanceVerb extends AskingVerb {
             return Files.readString(path);
         } catch (IOException unreadable) {
             throw FailedException.usage(
-                    "Cannot read '%s'.".formatted(path), unreadable.toString(), "Check the file's path and permissions.");
+                    "Cannot read '%s'.".formatted(path),
+                    unreadable.toString(),
+                    "Check the file's path and permissions.");
         }
     }
 

@@ -36,8 +36,7 @@ final class MasterOptions {
             names = "--http-names",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "hostnames that the master accepts in requests, in addition to its address (default: "
+            description = "hostnames that the master accepts in requests, in addition to its address (default: "
                     + "localhost, or any name when listening on a non-loopback address)")
     private Set<String> names = Set.of();
 
@@ -45,7 +44,8 @@ final class MasterOptions {
             names = "--trust",
             paramLabel = "PLUGIN",
             split = ",",
-            description = "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary")
+            description =
+                    "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary")
     private Set<String> trusted = Set.of();
 
     @Option(
@@ -97,15 +97,13 @@ final class MasterOptions {
     @Option(
             names = "--registry-max-agent-age",
             paramLabel = "SECONDS",
-            description =
-                    "time before an unreachable agent is considered gone (default: ${DEFAULT-VALUE}, two weeks)")
+            description = "time before an unreachable agent is considered gone (default: ${DEFAULT-VALUE}, two weeks)")
     private int unreachableAgentAge = (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
 
     @Option(
             names = "--preempt-after",
             paramLabel = "SECONDS",
-            description =
-                    "how long a role can stay below its guarantee before lower-priority tasks are preempted "
+            description = "how long a role can stay below its guarantee before lower-priority tasks are preempted "
                     + "(default: never preempt)")
     private Optional<Integer> preemptAfter = Optional.empty();
 
@@ -119,8 +117,7 @@ final class MasterOptions {
     @Option(
             names = "--allocator",
             paramLabel = "NAME[@sha256:DIGITS]",
-            description =
-                    "allocator: drf, bin-packing, or the ID and expected SHA-256 of an allocator zip in "
+            description = "allocator: drf, bin-packing, or the ID and expected SHA-256 of an allocator zip in "
                     + "DATA/plugins (default: ${DEFAULT-VALUE})")
     private String allocator = "drf";
 
@@ -163,7 +160,7 @@ final class MasterOptions {
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid value for --http, --http-names, --trust, --allocator, --offers-max or "
-                    + "--min-allocatable-resources.",
+                            + "--min-allocatable-resources.",
                     String.valueOf(malformed.getMessage()),
                     "Fix the error above and retry.");
         }

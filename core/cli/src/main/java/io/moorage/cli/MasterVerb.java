@@ -41,8 +41,7 @@ final class MasterVerb extends HostVerb {
     @Option(
             names = "--agent-reregister-timeout",
             paramLabel = "SECONDS",
-            description =
-                    "time for agents to reregister after a failover before they are marked unreachable; for a "
+            description = "time for agents to reregister after a failover before they are marked unreachable; for a "
                     + "lost connection, the ping limit also applies (default: ${DEFAULT-VALUE})")
     private int agentReregisterTimeout = 75;
 
@@ -55,8 +54,7 @@ final class MasterVerb extends HostVerb {
     @Option(
             names = "--max-agent-ping-timeouts",
             paramLabel = "N",
-            description =
-                    "consecutive missed pings before an agent is marked unreachable (default: ${DEFAULT-VALUE})")
+            description = "consecutive missed pings before an agent is marked unreachable (default: ${DEFAULT-VALUE})")
     private int agentPingsMissed = 5;
 
     @Option(
@@ -74,15 +72,11 @@ final class MasterVerb extends HostVerb {
     @Option(
             names = "--masters",
             paramLabel = "HOST:PORT",
-            description =
-                    "HTTP addresses of all 3, 5 or 7 masters, including this one; use the same list on each "
+            description = "HTTP addresses of all 3, 5 or 7 masters, including this one; use the same list on each "
                     + "(default: a single master)")
     private Optional<String> masters = Optional.empty();
 
-    @Option(
-            names = "--quorum",
-            paramLabel = "N",
-            description = "quorum size; must equal a majority of the masters")
+    @Option(names = "--quorum", paramLabel = "N", description = "quorum size; must equal a majority of the masters")
     private Optional<Integer> quorum = Optional.empty();
 
     @Option(

@@ -17,7 +17,8 @@ final class MastersVerb extends AskingVerb {
 
     @Override
     ExitCode run() {
-        var answer = master().get("/moorage/v1/masters").orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
+        var answer = master().get("/moorage/v1/masters")
+                .orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         var table = new Table("MASTER", "STATE");
         for (JsonNode master : Json.elements(answer.json().path("masters"))) {

@@ -114,7 +114,9 @@ public final class Moor {
             broken.printStackTrace(surroundings.err());
         }
         var failed = FailedException.refused(
-                "Internal error.", broken.toString(), "Rerun with MOOR_DEBUG=1 and include the output in a bug report.");
+                "Internal error.",
+                broken.toString(),
+                "Rerun with MOOR_DEBUG=1 and include the output in a bug report.");
         return Failures.print(failed, false, surroundings).code();
     }
 

@@ -56,13 +56,17 @@ final class PluginVerb extends AskingVerb {
             description = "for install: the master's data directory (default: that of the most recent 'moor up')")
     private Optional<Path> data = Optional.empty();
 
-    @Option(names = "--out-of-process", description = "for restart: run the plugin in a separate process started by the master")
+    @Option(
+            names = "--out-of-process",
+            description = "for restart: run the plugin in a separate process started by the master")
     private boolean outOfProcess;
 
     @Option(names = "--in-process", description = "for restart: run the plugin in the master's process")
     private boolean inProcess;
 
-    @Option(names = "--trust", description = "for host: allow restricted methods such as System.exit, exec and loadLibrary")
+    @Option(
+            names = "--trust",
+            description = "for host: allow restricted methods such as System.exit, exec and loadLibrary")
     private boolean trusted;
 
     PluginVerb(Surroundings surroundings) {
@@ -88,7 +92,8 @@ final class PluginVerb extends AskingVerb {
     }
 
     private ExitCode list() {
-        Answer answer = master().get(ROOT).orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.");
+        Answer answer =
+                master().get(ROOT).orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         List<JsonNode> plugins = Json.elements(
                 answer.json().isArray() ? answer.json() : answer.json().path("plugins"));

@@ -51,7 +51,8 @@ final class PriorityVerb extends RoleVerb {
             case set ->
                 set(
                         role(action),
-                        priority.orElseThrow(() -> wrong(action, "A role and an integer priority are required.", "ROLE 10")));
+                        priority.orElseThrow(
+                                () -> wrong(action, "A role and an integer priority are required.", "ROLE 10")));
             case remove -> removed(role(action));
         };
     }
@@ -59,7 +60,8 @@ final class PriorityVerb extends RoleVerb {
     private ExitCode list() {
         List<JsonNode> priorities = listed();
         if (priorities.isEmpty()) {
-            say("All roles have priority 0 and no tasks are preemptible. Set a priority with 'moor priority set ROLE 10'.");
+            say(
+                    "All roles have priority 0 and no tasks are preemptible. Set a priority with 'moor priority set ROLE 10'.");
             return ExitCode.OK;
         }
         var table = new Table("ROLE", "PRIORITY", "PREEMPTIBLE");

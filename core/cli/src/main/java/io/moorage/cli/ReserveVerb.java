@@ -20,7 +20,10 @@ abstract class ReserveVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
-    @Parameters(index = "1", paramLabel = "ROLE", description = "role of the reservation; its descendants can also use it")
+    @Parameters(
+            index = "1",
+            paramLabel = "ROLE",
+            description = "role of the reservation; its descendants can also use it")
     private String role = "";
 
     @Parameters(index = "2", paramLabel = "RESOURCES", description = "such as 'cpus:2;mem:1024;disk:500'")

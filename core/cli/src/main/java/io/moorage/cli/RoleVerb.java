@@ -34,7 +34,8 @@ abstract class RoleVerb extends AskingVerb {
 
     /** Those that are set. */
     final List<JsonNode> listed() {
-        Answer answer = master().get(path).orFail("Cannot list the %s.".formatted(plural), "Run 'moor doctor' to diagnose the problem.");
+        Answer answer = master().get(path)
+                .orFail("Cannot list the %s.".formatted(plural), "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         return Json.elements(answer.json().path(plural));
     }

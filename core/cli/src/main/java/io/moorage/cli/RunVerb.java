@@ -96,14 +96,16 @@ final class RunVerb extends AskingVerb {
             answer.orFail(
                     "Cannot deploy '%s' from '%s'.".formatted(id, file),
                     answer.conflict()
-                            ? "Wait for the current deployment ('moor describe %s'), or override it with --force.".formatted(id)
+                            ? "Wait for the current deployment ('moor describe %s'), or override it with --force."
+                                    .formatted(id)
                             : "Fix the file and retry.");
             say("%s %s.".formatted(current.isEmpty() ? "Created" : "Changed", id));
             if (never.isPresent()) {
                 throw FailedException.refused(
                         "'%s' cannot be placed on any agent.".formatted(id),
                         never.get(),
-                        "Request fewer resources and retry, or add a larger agent and the app will start automatically. To remove it, run 'moor rm %s'.".formatted(id));
+                        "Request fewer resources and retry, or add a larger agent and the app will start automatically. To remove it, run 'moor rm %s'."
+                                .formatted(id));
             }
             if (detach) {
                 answer(services.app(id).map(App::json).orElse(answer.json()));
@@ -113,7 +115,11 @@ final class RunVerb extends AskingVerb {
             App app = following.until(id, Duration.ofSeconds(timeoutSeconds));
             answer(app.json());
             say("%s is running: %d of %s%s."
-                    .formatted(id, app.running(), Words.count(app.instances(), "instance"), app.checked() ? ", healthy" : ""));
+                    .formatted(
+                            id,
+                            app.running(),
+                            Words.count(app.instances(), "instance"),
+                            app.checked() ? ", healthy" : ""));
             app.tasks().stream()
                     .filter(Task::running)
                     .flatMap(task -> task.url().stream())
@@ -143,8 +149,8 @@ final class RunVerb extends AskingVerb {
         say("%s %s".formatted(current.isPresent() ? (diff.isEmpty() ? "=" : "~") : "+", id));
         diff.forEach(entry -> say("  %s %s: %s".formatted(entry.sign(), entry.path(), values(entry))));
         say(consequence(current, diff, wanted));
-        notNow.ifPresent(
-                reason -> say(never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
+        notNow.ifPresent(reason ->
+                say(never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
         current.filter(app -> app.explanation().waiting() > 0)
                 .ifPresent(app -> app.explanation().sentences().forEach(this::say));
         say("To apply: moor run %s%s".formatted(file, sameMaster()));
@@ -163,7 +169,9 @@ final class RunVerb extends AskingVerb {
             return "Would replace %s.".formatted(Words.count(current.get().running(), "running instance"));
         }
         int more = instances - current.get().instances();
-        return more > 0 ? "Would start %d more; existing instances keep running.".formatted(more) : "Would stop %s.".formatted(Words.count(-more, "instance"));
+        return more > 0
+                ? "Would start %d more; existing instances keep running.".formatted(more)
+                : "Would stop %s.".formatted(Words.count(-more, "instance"));
     }
 
     private static String values(FieldDiff.Entry entry) {
@@ -191,10 +199,7 @@ final class RunVerb extends AskingVerb {
                     "The file defines a cron job, which --dry-run does not support.",
                     "Show the current job with 'moor jobs NAME'.");
         }
-        jobs.put(definition)
-                .orFail(
-                        "Cannot save job '%s' from '%s'.".formatted(name, file),
-                        "Fix the file and retry.");
+        jobs.put(definition).orFail("Cannot save job '%s' from '%s'.".formatted(name, file), "Fix the file and retry.");
         var job = jobs.get(name);
         answer(job.json());
         say("Saved job '%s'. %s".formatted(name, String.join(" ", job.sentences())));
@@ -224,7 +229,9 @@ final class RunVerb extends AskingVerb {
                     "Specify a JSON file that defines a service or job.");
         } catch (IOException unreadable) {
             throw FailedException.usage(
-                    "Cannot read '%s'.".formatted(file), unreadable.toString(), "Check the file's path and permissions.");
+                    "Cannot read '%s'.".formatted(file),
+                    unreadable.toString(),
+                    "Check the file's path and permissions.");
         }
     }
 

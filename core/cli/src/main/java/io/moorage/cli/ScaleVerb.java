@@ -33,7 +33,9 @@ final class ScaleVerb extends ChangingVerb {
     ExitCode run() throws InterruptedException {
         if (instances < 0) {
             throw FailedException.usage(
-                    "Cannot scale to %d.".formatted(instances), "The instance count cannot be negative.", "Specify 0 or more.");
+                    "Cannot scale to %d.".formatted(instances),
+                    "The instance count cannot be negative.",
+                    "Specify 0 or more.");
         }
         return super.run();
     }

@@ -140,7 +140,8 @@ final class TokenVerb extends AskingVerb {
     }
 
     private ExitCode list() {
-        var answer = ask(master -> master.get(ROOT)).orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
+        var answer = ask(master -> master.get(ROOT))
+                .orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         var tokens = Json.elements(answer.json().path("tokens"));
         if (tokens.isEmpty()) {
@@ -165,7 +166,8 @@ final class TokenVerb extends AskingVerb {
 
     private ExitCode revoke() {
         var wanted = named("revoke", "moor token revoke ann");
-        var known = ask(master -> master.get(ROOT)).orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
+        var known = ask(master -> master.get(ROOT))
+                .orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
         var ids = Json.elements(known.json().path("tokens")).stream()
                 .filter(token -> wanted.equals(token.path("id").asText())
                         || wanted.equals(token.path("principal").asText()))
@@ -179,7 +181,9 @@ final class TokenVerb extends AskingVerb {
         }
         for (var id : ids) {
             ask(master -> master.delete(ROOT + MasterClient.path(id)))
-                    .orFail("Cannot revoke token '%s'.".formatted(id), "List the remaining tokens with 'moor token list'.");
+                    .orFail(
+                            "Cannot revoke token '%s'.".formatted(id),
+                            "List the remaining tokens with 'moor token list'.");
             say("Revoked token '%s'.".formatted(id));
         }
         answer(Json.object().put("revoked", ids.size()));

@@ -18,6 +18,8 @@ final class Ttl {
             };
         }
         throw FailedException.usage(
-                "Invalid duration '%s'.".formatted(text), "Expected a number followed by s, m, h or d.", "--ttl 30m, 12h or 7d");
+                "Invalid duration '%s'.".formatted(text),
+                "Expected a number followed by s, m, h or d.",
+                "--ttl 30m, 12h or 7d");
     }
 }

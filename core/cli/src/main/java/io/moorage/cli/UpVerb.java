@@ -24,7 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         description = "Start a master, agents and the bundled frameworks in one process.",
-        footer = {"", "Stop it with Ctrl-C or 'moor down'. Tasks survive Ctrl-C and crashes; 'moor down' also kills them."
+        footer = {
+            "",
+            "Stop it with Ctrl-C or 'moor down'. Tasks survive Ctrl-C and crashes; 'moor down' also kills them."
         })
 final class UpVerb extends HostVerb {
     private static final int AGENTS_MAX = 64;
@@ -92,8 +94,9 @@ final class UpVerb extends HostVerb {
                 up,
                 up.ended(),
                 surroundings(),
-                () -> "Stopped. Tasks keep running; recover them with 'moor up' or kill them with 'moor down --data %s'."
-                        .formatted(data()));
+                () ->
+                        "Stopped. Tasks keep running; recover them with 'moor up' or kill them with 'moor down --data %s'."
+                                .formatted(data()));
         return ExitCode.OK;
     }
 

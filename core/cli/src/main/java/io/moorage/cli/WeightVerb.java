@@ -27,7 +27,11 @@ final class WeightVerb extends RoleVerb {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "WEIGHT", description = "a positive number; 1 restores the default")
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "WEIGHT",
+            description = "a positive number; 1 restores the default")
     private Optional<Double> weight = Optional.empty();
 
     WeightVerb(Surroundings surroundings) {
@@ -39,7 +43,9 @@ final class WeightVerb extends RoleVerb {
         return switch (action) {
             case list -> list();
             case set ->
-                set(role(action), weight.orElseThrow(() -> wrong(action, "A role and a weight are required.", "ROLE 2")));
+                set(
+                        role(action),
+                        weight.orElseThrow(() -> wrong(action, "A role and a weight are required.", "ROLE 2")));
         };
     }
 

@@ -76,7 +76,11 @@ class BatchVerbsTest {
         // then
         assertThat(result.errors()).isEmpty();
         assertThat(result.output())
-                .contains("The master is unavailable: ", "No master leads.", "Reconnected to the master.", "finished: 4 tasks succeeded");
+                .contains(
+                        "The master is unavailable: ",
+                        "No master leads.",
+                        "Reconnected to the master.",
+                        "finished: 4 tasks succeeded");
     }
 
     @Test
@@ -237,13 +241,15 @@ class BatchVerbsTest {
         assertThat(terminal.run("logs", "sweep").output()).isEqualTo("hello\n");
         assertThat(terminal.run("logs", "sweep.ab.2.1").output()).isEqualTo("hello\n");
         assertThat(terminal.run("describe", "sweep").output()).contains("sweep: succeeded");
-        assertThat(terminal.run("kill", "sweep").errors()).contains("Cancel and delete the job with 'moor batch cancel sweep'.");
+        assertThat(terminal.run("kill", "sweep").errors())
+                .contains("Cancel and delete the job with 'moor batch cancel sweep'.");
     }
 
     @Test
     void shouldSayHowItIsCalled() {
         assertThat(terminal.run("batch", "status").errors()).contains("'moor batch status' requires a job ID.");
-        assertThat(terminal.run("batch", "logs", "sweep").errors()).contains("'moor batch logs' requires a task index.");
+        assertThat(terminal.run("batch", "logs", "sweep").errors())
+                .contains("'moor batch logs' requires a task index.");
         assertThat(terminal.run("batch", "retry", "sweep", "--failed", "--indices", "1")
                         .exitCode())
                 .isEqualTo(2);

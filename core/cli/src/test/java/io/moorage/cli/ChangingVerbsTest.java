@@ -178,7 +178,8 @@ class ChangingVerbsTest {
         // then
         assertThat(scale.output()).contains("Would start 3 more; existing instances keep running.");
         assertThat(large.output())
-                .contains("Would have to wait: One instance needs 7.75 cpus, agent harbour currently has only 7.5 cpus");
+                .contains(
+                        "Would have to wait: One instance needs 7.75 cpus, agent harbour currently has only 7.5 cpus");
         assertThat(same.output()).contains("No changes.");
     }
 

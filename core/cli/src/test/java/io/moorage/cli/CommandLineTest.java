@@ -48,7 +48,8 @@ class CommandLineTest {
 
         // then
         assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.errors()).contains("No master is configured.", "Neither --master nor MOOR_MASTER is set", "moor up");
+        assertThat(result.errors())
+                .contains("No master is configured.", "Neither --master nor MOOR_MASTER is set", "moor up");
     }
 
     @Test

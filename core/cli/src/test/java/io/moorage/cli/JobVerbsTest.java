@@ -171,7 +171,8 @@ class JobVerbsTest {
         // when, then
         assertThat(terminal.run("logs", "watch-1").output()).contains("all is well");
         assertThat(terminal.run("describe", "watch-1").output()).contains("watch-1: running", "fw-9", "agent       S1");
-        assertThat(terminal.run("kill", "watch-1").errors()).contains("can only be killed by that framework's scheduler");
+        assertThat(terminal.run("kill", "watch-1").errors())
+                .contains("can only be killed by that framework's scheduler");
         assertThat(terminal.run("scale", "watch-1", "2").errors()).contains("Expected an app, but found task watch-1");
     }
 

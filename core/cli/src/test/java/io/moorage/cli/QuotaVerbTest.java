@@ -120,6 +120,7 @@ class QuotaVerbTest {
         assertThat(master.bodies()).contains("{\"priority\":-5,\"preemptible\":true}");
         assertThat(terminal.run("priority").output()).containsPattern("eng +-5 +yes");
         assertThat(terminal.run("priority", "remove", "eng").errors()).isEmpty();
-        assertThat(terminal.run("priority", "set", "eng").errors()).contains("A role and an integer priority are required.");
+        assertThat(terminal.run("priority", "set", "eng").errors())
+                .contains("A role and an integer priority are required.");
     }
 }

@@ -145,7 +145,11 @@ class ReadingVerbsTest {
         // then
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
-                .contains("'web.aaaa' is ambiguous: 2 matches.", "web.instance-aaaaaaaa", "web.instance-aaaabbbb", "quay");
+                .contains(
+                        "'web.aaaa' is ambiguous: 2 matches.",
+                        "web.instance-aaaaaaaa",
+                        "web.instance-aaaabbbb",
+                        "quay");
     }
 
     @Test
@@ -170,7 +174,10 @@ class ReadingVerbsTest {
         // then
         assertThat(result.output())
                 .contains("Agent 'harbour' has 8.0 cpus free, 64.0 are needed.")
-                .contains("Cannot be placed in the current cluster", "needs 64 cpus, agent harbour has 8 cpus", "quay has 2 cpus");
+                .contains(
+                        "Cannot be placed in the current cluster",
+                        "needs 64 cpus, agent harbour has 8 cpus",
+                        "quay has 2 cpus");
         assertThat(json.path("explain").path("waiting").asInt()).isEqualTo(1);
         assertThat(json.path("neverFits").asText()).contains("64 cpus");
     }
@@ -368,7 +375,8 @@ class ReadingVerbsTest {
         // then
         assertThat(doctor.exitCode()).isEqualTo(1);
         assertThat(doctor.output())
-                .contains("BAD  grid     No port from 5701 on is free for the grid. The master continues without the grid");
+                .contains(
+                        "BAD  grid     No port from 5701 on is free for the grid. The master continues without the grid");
     }
 
     @Test

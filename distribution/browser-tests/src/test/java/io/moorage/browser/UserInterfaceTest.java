@@ -257,7 +257,7 @@ class UserInterfaceTest extends PageTest {
 
         // when
         page.getByRole(AriaRole.BUTTON)
-                .filter(new Locator.FilterOptions().setHasText("What failed."))
+                .filter(new Locator.FilterOptions().setHasText("Sandbox of failed."))
                 .click();
 
         // then

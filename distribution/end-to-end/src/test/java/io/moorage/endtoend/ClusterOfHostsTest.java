@@ -109,7 +109,7 @@ class ClusterOfHostsTest {
         refused.put(
                 "from another cluster",
                 withIdentity("foreign", Authority.of(ClusterSecret.create(dir.resolve("other"))), Duration.ZERO));
-        refused.put("No certificate was shown", agent("none"));
+        refused.put("No certificate was presented", agent("none"));
 
         // then
         for (Map.Entry<String, MoorProcess> one : refused.entrySet()) {
@@ -117,7 +117,7 @@ class ClusterOfHostsTest {
             assertThat(one.getValue().output()).contains(one.getKey());
         }
         assertThat(master.output())
-                .contains("does not match certificate", "from another cluster", "No certificate was shown");
+                .contains("does not match certificate", "from another cluster", "No certificate was presented");
         assertThat(east.alive()).isTrue();
     }
 

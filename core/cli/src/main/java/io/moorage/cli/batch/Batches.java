@@ -16,7 +16,8 @@ public final class Batches {
     /** The job, a mark, the index, how often it was launched. */
     private static final Pattern TASK_ID = Pattern.compile("(?<job>.+)\\.\\w+\\.(?<index>\\d{1,9})\\.\\d{1,9}");
 
-    private static final String REMEDY = "Check the jobs with 'moor batch list' and the frameworks with 'moor plugin list'.";
+    private static final String REMEDY =
+            "Check the jobs with 'moor batch list' and the frameworks with 'moor plugin list'.";
 
     private final MasterClient master;
 
@@ -96,7 +97,9 @@ public final class Batches {
         if (result.path("index").asInt(-1) != index || !result.has("taskId")) {
             throw FailedException.refused(
                     "No logs for task %d of batch job '%s'.".formatted(index, id),
-                    result.path("index").asInt(-1) == index ? "The task has not been launched yet." : "The job has no such index.",
+                    result.path("index").asInt(-1) == index
+                            ? "The task has not been launched yet."
+                            : "The job has no such index.",
                     "List the tasks with 'moor batch results %s'.".formatted(id));
         }
         return result;

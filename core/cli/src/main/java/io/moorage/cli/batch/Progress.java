@@ -70,8 +70,7 @@ public final class Progress {
     private static FailedException stuck(Job job, Duration patience) {
         return FailedException.refused(
                 "'%s' is not making progress: %s.".formatted(job.id(), job.progress()),
-                "No tasks have been active for %s. %s"
-                        .formatted(Words.duration(patience), String.join(" ", job.why())),
+                "No tasks have been active for %s. %s".formatted(Words.duration(patience), String.join(" ", job.why())),
                 "The job stays queued and will continue when possible. Check it with 'moor batch status %s', or remove it with 'moor batch cancel %s'."
                         .formatted(job.id(), job.id()));
     }

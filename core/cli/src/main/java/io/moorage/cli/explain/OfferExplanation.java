@@ -90,8 +90,8 @@ public record OfferExplanation(JsonNode json) {
         Json.elements(answers.path("examples")).forEach(example -> {
             lines.add("    " + example.path("sentence").asText());
             Json.elements(example.path("advice"))
-                    .forEach(advice -> lines.add(
-                            "      to fix: " + advice.path("sentence").asText()));
+                    .forEach(advice ->
+                            lines.add("      to fix: " + advice.path("sentence").asText()));
         });
     }
 

@@ -60,8 +60,8 @@ public record WaitingWork(String plugin, JsonNode json) {
                                 Words.count(decider.path("offers").asInt(), "offer"),
                                 decider.path("reason").asText().toLowerCase(Locale.ROOT))));
         if (json.has("nearestMiss")) {
-            lines.add(
-                    "closest match: " + json.path("nearestMiss").path("sentence").asText());
+            lines.add("closest match: "
+                    + json.path("nearestMiss").path("sentence").asText());
         }
         return lines;
     }

@@ -124,7 +124,9 @@ final class AgentPart {
             return ResourceText.over(Host.resources(data.resolve("work")), ResourceText.resources(said));
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot detect host resources.", broken.toString(), "Specify them with --resources 'cpus:4;mem:2048'.");
+                    "Cannot detect host resources.",
+                    broken.toString(),
+                    "Specify them with --resources 'cpus:4;mem:2048'.");
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid value for --resources: '%s'.".formatted(said),

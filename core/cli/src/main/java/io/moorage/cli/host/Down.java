@@ -78,7 +78,9 @@ public final class Down {
             }
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "'%s' was only partly deleted.".formatted(data), broken.toString(), "Delete the remaining files manually.");
+                    "'%s' was only partly deleted.".formatted(data),
+                    broken.toString(),
+                    "Delete the remaining files manually.");
         }
     }
 }

@@ -84,7 +84,7 @@ final class Joining {
                 "Cannot reach any master listed in the token.",
                 last,
                 "Check that a master is running and reachable from this host, or create a token for other "
-                    + "addresses with 'moor cluster token --master HOST:PORT'.");
+                        + "addresses with 'moor cluster token --master HOST:PORT'.");
     }
 
     private Identity keep(Path file, Identity identity) {
@@ -92,7 +92,9 @@ final class Joining {
             identity.write(file);
         } catch (IOException broken) {
             throw FailedException.refused(
-                    "Cannot save the certificate to '%s'.".formatted(file), broken.toString(), "Make the path writable.");
+                    "Cannot save the certificate to '%s'.".formatted(file),
+                    broken.toString(),
+                    "Make the path writable.");
         }
         new Authorities(surroundings).remember(identity.authority());
         return identity;

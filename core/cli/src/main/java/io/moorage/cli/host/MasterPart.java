@@ -47,7 +47,7 @@ final class MasterPart {
                             .formatted(flags.http().host(), flags.http().port()),
                     String.valueOf(broken.getMessage()),
                     "Fix the error above and retry. Use --http HOST:PORT to change the port or --data DIR to "
-                    + "change the directory.");
+                            + "change the directory.");
         }
     }
 

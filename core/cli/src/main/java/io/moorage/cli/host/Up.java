@@ -167,8 +167,9 @@ public final class Up implements AutoCloseable {
         }
         surroundings
                 .err()
-                .println("moor: the agent in '%s' was marked gone. Starting a new agent; the old data was moved to '%s'."
-                        .formatted(data, aside));
+                .println(
+                        "moor: the agent in '%s' was marked gone. Starting a new agent; the old data was moved to '%s'."
+                                .formatted(data, aside));
     }
 
     private void awaitReady() throws InterruptedException {

@@ -91,7 +91,9 @@ public final class MesosArguments {
     private void say(MesosFlag flag, String value) {
         if (said.put(flag.name(), value) != null) {
             throw FailedException.usage(
-                    "--%s was given twice.".formatted(flag.name()), "The flag can be set only once.", "Remove the duplicate.");
+                    "--%s was given twice.".formatted(flag.name()),
+                    "The flag can be set only once.",
+                    "Remove the duplicate.");
         }
     }
 
@@ -140,8 +142,7 @@ public final class MesosArguments {
                     throw refused(flag);
                 }
             }
-            case Fate.Idle idle ->
-                surroundings.err().printf("moor: ignoring --%s: %s.%n", flag.name(), flag.words());
+            case Fate.Idle idle -> surroundings.err().printf("moor: ignoring --%s: %s.%n", flag.name(), flag.words());
             case Fate.Refused refused -> throw refused(flag);
         }
     }

@@ -63,7 +63,8 @@ record MesosFlag(String who, List<String> names, boolean isSwitch, Fate fate, St
                 new Fate.Only(Arrays.asList(text.substring("only ".length()).split(", ", -1)));
             case "idle" -> new Fate.Idle();
             case "refused" -> new Fate.Refused();
-            default -> throw new IllegalArgumentException("Unknown handling '%s' in the Mesos flag table.".formatted(text));
+            default ->
+                throw new IllegalArgumentException("Unknown handling '%s' in the Mesos flag table.".formatted(text));
         };
     }
 

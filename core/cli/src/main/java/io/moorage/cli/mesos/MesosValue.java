@@ -103,8 +103,7 @@ enum MesosValue {
             }
             return Files.readString(Path.of(file)).strip();
         } catch (IOException unreadable) {
-            throw new IllegalArgumentException(
-                    "cannot read file '%s': %s".formatted(file, unreadable), unreadable);
+            throw new IllegalArgumentException("cannot read file '%s': %s".formatted(file, unreadable), unreadable);
         }
     }
 }

@@ -40,7 +40,9 @@ public record OperatorZips(Path folder) {
                     Files.deleteIfExists(file);
                 } catch (IOException e) {
                     throw FailedException.refused(
-                            "Cannot clean up '%s'.".formatted(file), e.toString(), "Delete the file manually, or the master will load it.");
+                            "Cannot clean up '%s'.".formatted(file),
+                            e.toString(),
+                            "Delete the file manually, or the master will load it.");
                 }
             }
         }
@@ -52,15 +54,14 @@ public record OperatorZips(Path folder) {
                 .map(dir -> Files.exists(dir.resolve("ports.json")) ? dir : dir.resolve("master"))
                 .filter(dir -> port(dir).equals(Optional.of(master.port())));
         return folder.map(dir -> new OperatorZips(dir.resolve("plugins")))
-                .orElseThrow(
-                        () -> FailedException.refused(
-                                "Cannot copy the zip to the master at %s.".formatted(master),
-                                data.map(dir ->
-                                                "'%s' is not that master's data directory: ports.json is missing or lists a different port."
-                                                        .formatted(dir))
-                                        .orElse("That master was not started by the most recent 'moor up' on this host."),
-                                "Run this on the master's host and pass its data directory with --data DIR; zips are never "
-                    + "sent over the network."));
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot copy the zip to the master at %s.".formatted(master),
+                        data.map(dir ->
+                                        "'%s' is not that master's data directory: ports.json is missing or lists a different port."
+                                                .formatted(dir))
+                                .orElse("That master was not started by the most recent 'moor up' on this host."),
+                        "Run this on the master's host and pass its data directory with --data DIR; zips are never "
+                                + "sent over the network."));
     }
 
     private static Optional<Integer> port(Path dir) {

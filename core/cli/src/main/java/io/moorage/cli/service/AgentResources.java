@@ -110,6 +110,7 @@ public final class AgentResources {
         return has().special().stream()
                 .filter(wanted)
                 .findFirst()
-                .orElseThrow(() -> FailedException.refused("Cannot change the resources of agent '%s'.".formatted(id), why, remedy));
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot change the resources of agent '%s'.".formatted(id), why, remedy));
     }
 }

@@ -64,7 +64,8 @@ public record Cluster(List<Agent> agents) {
     }
 
     public static Cluster read(MasterClient master) {
-        Answer state = master.get("/moorage/v1/state").orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
+        Answer state = master.get("/moorage/v1/state")
+                .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
         var kinds = new HashMap<String, Resources>();
         Answer known = master.get("/moorage/v1/agents");
         if (known.ok()) {

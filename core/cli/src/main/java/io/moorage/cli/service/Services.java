@@ -50,7 +50,8 @@ public final class Services {
     }
 
     public List<Task> tasks() {
-        Answer answer = master.get("/v2/tasks").orFail("Cannot list the tasks.", "Run 'moor doctor' to diagnose the problem.");
+        Answer answer =
+                master.get("/v2/tasks").orFail("Cannot list the tasks.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(answer.json().path("tasks")).stream()
                 .map(Task::new)
                 .toList();
@@ -82,7 +83,8 @@ public final class Services {
 
     /** Of the service framework, as the master knows it. */
     public String frameworkId() {
-        Answer info = master.get("/v2/info").orFail("Cannot query the service framework.", "Run 'moor doctor' to diagnose the problem.");
+        Answer info = master.get("/v2/info")
+                .orFail("Cannot query the service framework.", "Run 'moor doctor' to diagnose the problem.");
         return info.json().path("frameworkId").asText("");
     }
 
