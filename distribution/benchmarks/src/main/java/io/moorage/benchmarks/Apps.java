@@ -29,10 +29,10 @@ record Apps(MasterClient master) {
     }
 
     void create(ObjectNode app) {
-        master.post("/v2/apps", Optional.of(app)).orFail("An app was refused.", "Give the benchmark less to do.");
+        master.post("/v2/apps", Optional.of(app)).orFail("Cannot create a benchmark app.", "Run the benchmark with a smaller load.");
     }
 
     void delete(int number) {
-        master.delete("/v2/apps" + path(number)).orFail("An app stays.", "Run the benchmark again.");
+        master.delete("/v2/apps" + path(number)).orFail("Cannot delete a benchmark app.", "Run the benchmark again.");
     }
 }

@@ -42,9 +42,9 @@ final class Asking implements AutoCloseable {
             }
         }
         throw FailedException.refused(
-                "'%s' does not say what the event stream said.".formatted(path),
-                "It did not within %d s.".formatted(ANSWER_MAX.toSeconds()),
-                "Look at up.log in the data folder; --data keeps it where you say.");
+                "'%s' does not match the event stream.".formatted(path),
+                "The endpoint did not catch up within %d s.".formatted(ANSWER_MAX.toSeconds()),
+                "Check up.log in the data directory (use --data DIR to keep it).");
     }
 
     private static Map<String, String> states(JsonNode answer) {

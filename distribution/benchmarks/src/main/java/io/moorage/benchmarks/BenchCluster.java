@@ -97,9 +97,9 @@ final class BenchCluster implements AutoCloseable {
         return new UpFiles(data())
                 .running()
                 .orElseThrow(() -> FailedException.refused(
-                        "The cluster of this benchmark has ended.",
-                        "Its log is '%s'.".formatted(new UpFiles(data()).log()),
-                        "Give --data DIR to keep it."));
+                        "The benchmark cluster has stopped.",
+                        "See the log at '%s'.".formatted(new UpFiles(data()).log()),
+                        "Use --data DIR to keep the log."));
     }
 
     /** Runs a verb that asks this cluster. */
@@ -115,9 +115,9 @@ final class BenchCluster implements AutoCloseable {
         int code = Moor.run(quiet, arguments);
         if (code != 0) {
             throw FailedException.refused(
-                    "'moor %s' ended with %d.".formatted(arguments[0], code),
+                    "'moor %s' exited with code %d.".formatted(arguments[0], code),
                     printed.toString(StandardCharsets.UTF_8),
-                    "Mend what it names and run the benchmark again.");
+                    "Fix the error above and rerun the benchmark.");
         }
     }
 

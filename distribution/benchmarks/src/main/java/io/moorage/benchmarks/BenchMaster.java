@@ -83,9 +83,9 @@ final class BenchMaster implements AutoCloseable {
         while (!client.answers() || !client.get("/moorage/v1/ready").ok()) {
             if (!process.isAlive() || System.nanoTime() > end) {
                 throw FailedException.refused(
-                        "The master of this benchmark is not ready.",
+                        "The benchmark master is not ready.",
                         Background.tail(folder.resolve("master.log"), 0),
-                        "Mend what it names and run the benchmark again.");
+                        "Fix the error above and rerun the benchmark.");
             }
             LockSupport.parkNanos(LOOK_INTERVAL.toNanos());
         }

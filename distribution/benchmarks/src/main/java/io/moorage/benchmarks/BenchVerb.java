@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         synopsisSubcommandLabel = "NAME",
-        description = "Measure a cluster of its own on this host; the last line is one JSON object.")
+        description = "Benchmark a dedicated cluster on this host. The last output line is a JSON object.")
 public final class BenchVerb implements Callable<Integer> {
-    private static final String DATA = "a folder for its data, in place of a temporary one";
+    private static final String DATA = "data directory (default: a temporary directory)";
 
     private final Surroundings surroundings;
 
@@ -31,7 +31,7 @@ public final class BenchVerb implements Callable<Integer> {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "this text")
+            description = "show this help")
     private boolean help;
 
     @Spec
@@ -45,22 +45,22 @@ public final class BenchVerb implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new ParameterException(
-                spec.commandLine(), "It wants the name of a benchmark: " + String.join(", ", names(spec)));
+                spec.commandLine(), "Specify a benchmark: " + String.join(", ", names(spec)));
     }
 
     private static Iterable<String> names(CommandSpec spec) {
         return spec.subcommands().keySet();
     }
 
-    @Command(description = "From a request to a running task, and from a killed task to its replacement.")
+    @Command(description = "Measure how long it takes to launch a task and to replace a killed task.")
     int launch(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "200", description = "how many launches (200)")
+            @Option(names = "--count", paramLabel = "N", defaultValue = "200", description = "number of launches (default: 200)")
                     int count,
             @Option(
                             names = "--runtime",
                             paramLabel = "RUNTIME",
                             defaultValue = "process",
-                            description = "process, docker (beside 'docker run', alternately), or auto: both")
+                            description = "process, docker (alternates with 'docker run' for comparison), or auto (both)")
                     RuntimeChoice runtime,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
@@ -83,13 +83,13 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "From the start of up to its being ready, with the start-up cache and without.")
+    @Command(description = "Measure the startup time of 'moor up' with and without the startup cache.")
     int start(
             @Option(
                             names = "--count",
                             paramLabel = "N",
                             defaultValue = "10",
-                            description = "how many starts of each (10)")
+                            description = "number of starts in each mode (default: 10)")
                     int count,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException {
@@ -102,17 +102,17 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "What running tasks cost while nothing happens: memory and processor time.")
+    @Command(description = "Measure the steady-state memory and CPU overhead of running tasks.")
     int steady(
-            @Option(names = "--tasks", paramLabel = "N", defaultValue = "300", description = "how many tasks (300)")
+            @Option(names = "--tasks", paramLabel = "N", defaultValue = "300", description = "number of tasks (default: 300)")
                     int tasks,
-            @Option(names = "--seconds", paramLabel = "N", defaultValue = "60", description = "how long to watch (60)")
+            @Option(names = "--seconds", paramLabel = "N", defaultValue = "60", description = "measurement time in seconds (default: 60)")
                     int seconds,
             @Option(
                             names = "--check-every",
                             paramLabel = "SECONDS",
                             defaultValue = "0",
-                            description = "check the health of each task so often, by TCP (0: not at all)")
+                            description = "seconds between TCP health checks of each task (default: 0, disabled)")
                     int checkSeconds,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
@@ -132,9 +132,9 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "From a fact to the event stream and to the answers of GET.")
+    @Command(description = "Measure how long a state change takes to reach the event stream and GET responses.")
     int lag(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "200", description = "how many kills (200)")
+            @Option(names = "--count", paramLabel = "N", defaultValue = "200", description = "number of kills (default: 200)")
                     int count,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
@@ -152,19 +152,19 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "What plugins cost: to install, to ask, to have, and a hostile one to the others.")
+    @Command(description = "Measure plugin install time, request latency, idle overhead and the impact of a misbehaving plugin.")
     int plugins(
             @Option(
                             names = "--count",
                             paramLabel = "N",
                             defaultValue = "500",
-                            description = "how many requests and offers (500); a tenth as many installs")
+                            description = "number of requests and offers (default: 500); runs a tenth as many installs")
                     int count,
             @Option(
                             names = "--seconds",
                             paramLabel = "N",
                             defaultValue = "60",
-                            description = "how long to watch idle ones (60)")
+                            description = "seconds to measure idle plugins (default: 60)")
                     int seconds,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException {
@@ -180,9 +180,9 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "How many simulated worlds live in a second, on one thread.")
+    @Command(description = "Measure simulations per second on one thread.")
     int simulate(
-            @Option(names = "--seeds", paramLabel = "N", defaultValue = "200", description = "how many worlds (200)")
+            @Option(names = "--seeds", paramLabel = "N", defaultValue = "200", description = "number of simulations (default: 200)")
                     int seeds) {
         var report = new Report(surroundings, "simulate");
         new SimulateBenchmark(report).measure(seeds);
@@ -192,28 +192,28 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(
             description =
-                    "Cron jobs that are all due in the same second, on simulated agents, beside Quartz; and what schedules take of memory.")
+                    "Compare cron with Quartz: latency of jobs due in the same second on simulated agents, and memory per schedule.")
     int cron(
-            @Option(names = "--jobs", paramLabel = "N", defaultValue = "20000", description = "due at once (20000)")
+            @Option(names = "--jobs", paramLabel = "N", defaultValue = "20000", description = "number of jobs due at once (default: 20000)")
                     int jobs,
             @Option(
                             names = "--rounds",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "how often after the first time, a minute each (3)")
+                            description = "number of one-minute rounds after the first (default: 3)")
                     int rounds,
-            @Option(names = "--agents", paramLabel = "N", defaultValue = "40", description = "simulated ones (40)")
+            @Option(names = "--agents", paramLabel = "N", defaultValue = "40", description = "number of simulated agents (default: 40)")
                     int agents,
             @Option(
                             names = "--schedules",
                             paramLabel = "N",
                             defaultValue = "1000000",
-                            description = "whose memory is measured (1000000)")
+                            description = "number of schedules for the memory measurement (default: 1000000)")
                     int schedules,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws Exception {
         if (Stream.of(jobs, rounds, agents, schedules).anyMatch(number -> number < 1)) {
-            throw new ParameterException(spec.commandLine(), "Each number of 'moor bench cron' must be at least 1.");
+            throw new ParameterException(spec.commandLine(), "All numeric options of 'moor bench cron' must be at least 1.");
         }
         var report = new Report(surroundings, "cron");
         report.put("jobs", jobs);
@@ -231,18 +231,18 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(
             description =
-                    "Tasks that a scheduler launches over Mesos' HTTP API on simulated agents; calls on one connection; what a message costs.")
+                    "Measure the Mesos HTTP API: task launches on simulated agents, calls on one connection, and CPU per message.")
     int wire(
-            @Option(names = "--tasks", paramLabel = "N", defaultValue = "10000", description = "of a round (10000)")
+            @Option(names = "--tasks", paramLabel = "N", defaultValue = "10000", description = "tasks per round (default: 10000)")
                     int tasks,
-            @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "after the first (5)")
+            @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "number of rounds after warm-up (default: 5)")
                     int rounds,
-            @Option(names = "--agents", paramLabel = "N", defaultValue = "40", description = "simulated ones (40)")
+            @Option(names = "--agents", paramLabel = "N", defaultValue = "40", description = "number of simulated agents (default: 40)")
                     int agents,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
         if (Stream.of(tasks, rounds, agents).anyMatch(number -> number < 1)) {
-            throw new ParameterException(spec.commandLine(), "Each number of 'moor bench wire' must be at least 1.");
+            throw new ParameterException(spec.commandLine(), "All numeric options of 'moor bench wire' must be at least 1.");
         }
         var report = new Report(surroundings, "wire");
         report.put("tasks", tasks);
@@ -258,24 +258,24 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(
             description =
-                    "Mesos' /state of a large cluster under pollers while offers flow, /health beside it, and what the pollers cost the offers.")
+                    "Measure /state and /health latency while clients poll a large cluster, and the effect on offer throughput.")
     int state(
             @Option(
                             names = "--agents",
                             paramLabel = "N",
                             defaultValue = "10000",
-                            description = "simulated ones (10000)")
+                            description = "number of simulated agents (default: 10000)")
                     int agents,
-            @Option(names = "--tasks", paramLabel = "N", defaultValue = "100000", description = "on them (100000)")
+            @Option(names = "--tasks", paramLabel = "N", defaultValue = "100000", description = "total number of tasks (default: 100000)")
                     int tasks,
-            @Option(names = "--pollers", paramLabel = "N", defaultValue = "20", description = "of /state (20)")
+            @Option(names = "--pollers", paramLabel = "N", defaultValue = "20", description = "number of clients polling /state (default: 20)")
                     int pollers,
-            @Option(names = "--seconds", paramLabel = "N", defaultValue = "30", description = "with and without (30)")
+            @Option(names = "--seconds", paramLabel = "N", defaultValue = "30", description = "seconds to measure, with and without pollers (default: 30)")
                     int seconds,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
         if (Stream.of(agents, tasks, pollers, seconds).anyMatch(number -> number < 1)) {
-            throw new ParameterException(spec.commandLine(), "Each number of 'moor bench state' must be at least 1.");
+            throw new ParameterException(spec.commandLine(), "All numeric options of 'moor bench state' must be at least 1.");
         }
         var report = new Report(surroundings, "state");
         report.put("agents", agents);
@@ -288,39 +288,39 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Offer cycles of the engine itself, by Mesos' allocator workloads.")
+    @Command(description = "Measure offer cycles in the engine with the Mesos allocator workloads.")
     int offers(
             @Option(
                             names = "--workload",
                             paramLabel = "NAME",
                             defaultValue = "AddAndUpdateSlave",
-                            description = "one of ${COMPLETION-CANDIDATES} (AddAndUpdateSlave)")
+                            description = "one of ${COMPLETION-CANDIDATES} (default: AddAndUpdateSlave)")
                     OfferWorkload workload,
-            @Option(names = "--agents", paramLabel = "N", defaultValue = "10000", description = "how many (10000)")
+            @Option(names = "--agents", paramLabel = "N", defaultValue = "10000", description = "number of agents (default: 10000)")
                     int agents,
-            @Option(names = "--frameworks", paramLabel = "M", defaultValue = "1000", description = "how many (1000)")
+            @Option(names = "--frameworks", paramLabel = "M", defaultValue = "1000", description = "number of frameworks (default: 1000)")
                     int frameworks,
             @Option(
                             names = "--idle",
                             paramLabel = "N",
                             defaultValue = "0",
-                            description = "how many more frameworks want nothing (0)")
+                            description = "number of additional frameworks that suppress offers (default: 0)")
                     int idle,
             @Option(
                             names = "--rounds",
                             paramLabel = "N",
                             defaultValue = "0",
-                            description = "how many cycles (200; DeclineOffers: as many as frameworks)")
+                            description = "number of cycles (default: 200, or one per framework for DeclineOffers)")
                     int rounds,
-            @Option(names = "--constraints", description = "each framework wants offers of a part of the agents only")
+            @Option(names = "--constraints", description = "constrain each framework to offers from a subset of the agents")
                     boolean constraints,
-            @Option(names = "--quotas", description = "ReservedAgents: the role with reservations has a quota, too")
+            @Option(names = "--quotas", description = "ReservedAgents: also set a quota for the role with reservations")
                     boolean quotas,
             @Option(
                             names = "--peer",
                             paramLabel = "NAME",
                             description =
-                                    "yarn: place tasks beside its CapacityScheduler, in turns, in place of a workload; fetches 85 MB the first time")
+                                    "yarn: compare task placement with the YARN CapacityScheduler in alternating rounds instead of running a workload; downloads 85 MB on first use")
                     Optional<Peer> peer)
             throws IOException, InterruptedException {
         var report = new Report(surroundings, "offers");
@@ -337,9 +337,9 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "What TLS adds to a request, an agent's message and a new connection, in CPU.")
+    @Command(description = "Measure the CPU overhead of TLS per request, agent message and new connection.")
     int tls(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "20000", description = "of each (20000)")
+            @Option(names = "--count", paramLabel = "N", defaultValue = "20000", description = "number of operations of each kind (default: 20000)")
                     int count)
             throws IOException {
         var report = new Report(surroundings, "tls");
@@ -361,7 +361,7 @@ public final class BenchVerb implements Callable<Integer> {
     }
 
     private static void tellUse(BenchCluster cluster, RuntimeChoice runtime, Report report) throws IOException {
-        report.single("rssUpMib", "memory of up", cluster.up().residentMib(), "MiB");
+        report.single("rssUpMib", "memory of moor up", cluster.up().residentMib(), "MiB");
         report.put("cpuUpSeconds", cluster.up().cpuSeconds());
         if (runtime != RuntimeChoice.docker) {
             report.single(

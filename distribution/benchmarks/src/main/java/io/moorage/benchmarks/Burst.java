@@ -47,10 +47,10 @@ final class Burst {
         synchronized (this) {
             if (!all || twice > 0) {
                 throw FailedException.refused(
-                        "Of %d jobs due at %s not each ran once.".formatted(jobs, due),
-                        "%d began, %d of them twice, and %d were not over in time."
+                        "Not every job ran exactly once (%d due at %s).".formatted(jobs, due),
+                        "Started: %d; started twice: %d; not finished in time: %d."
                                 .formatted(begun.size(), twice, open.getCount()),
-                        "Give fewer --jobs, and look at master.log in the data folder, which --data keeps.");
+                        "Lower --jobs and check master.log in the data directory (use --data DIR to keep it).");
             }
             return lateness;
         }

@@ -11,16 +11,16 @@ record CacheBenchmark(BenchCluster cluster, Report report) {
         cluster.stop();
         if (!cached) {
             throw FailedException.refused(
-                    "There is no start-up cache to measure.",
-                    "None is in ~/.moor/cache for this build and JDK, or this is not run by the launcher.",
-                    "Make one by 'moor cache'.");
+                    "There is no startup cache to measure.",
+                    "Either ~/.moor/cache has no cache for this build and JDK, or the benchmark was not started by the launcher.",
+                    "Create the cache with 'moor cache'.");
         }
         var with = new Starts("Cached", "with the cache");
         var without = new Starts("Plain", "without");
         for (int i = 0; i < count; i++) {
             with.once(cluster, true);
             without.once(cluster, false);
-            report.progress("starts with and without", i + 1, count);
+            report.progress("starts with and without the cache", i + 1, count);
         }
         with.tell(report);
         without.tell(report);
@@ -46,9 +46,9 @@ record CacheBenchmark(BenchCluster cluster, Report report) {
         }
 
         void tell(Report report) {
-            report.latency("start" + field, "start of up " + title, times);
-            report.single("cpuMillis" + field, "its CPU, mean", cpuSeconds * 1000 / times.count(), "ms");
-            report.single("rssMib" + field, "its memory when ready, mean", memoryMib / times.count(), "MiB");
+            report.latency("start" + field, "moor up startup " + title, times);
+            report.single("cpuMillis" + field, "mean startup CPU", cpuSeconds * 1000 / times.count(), "ms");
+            report.single("rssMib" + field, "mean memory when ready", memoryMib / times.count(), "MiB");
         }
     }
 }

@@ -67,7 +67,7 @@ final class CodecCosts {
         var encodingName = encoding.name().toLowerCase(Locale.ROOT);
         report.single(
                 "%s%s%sMicros".formatted(name, capital(encodingName), capital(what)),
-                "%s one event %s in %s, CPU".formatted(what, name, encodingName),
+                "CPU to %s one %s event as %s".formatted(what, name, encodingName),
                 micros(work),
                 "µs");
     }

@@ -92,11 +92,11 @@ final class CronBenchmark implements LinkedAgent.Watcher {
             } finally {
                 connected.forEach(LinkedAgent::close); // their client's end waits for them
             }
-            tellLateness("decided", "ours: due to its decision being committed, sampled", decided, Optional.empty());
+            tellLateness("decided", "Moorage: due time to decision commit, sampled", decided, Optional.empty());
         }
-        tell("ours", "ours: due to the launch at its agent", ours, Optional.of(Commits.of(master.client())));
-        report.single("commitsPerRound", "entries of the registry for all of a round", commits, "");
-        tell("quartz", "Quartz: due to the job's begin", plain, Optional.empty());
+        tell("ours", "Moorage: due time to launch on the agent", ours, Optional.of(Commits.of(master.client())));
+        report.single("commitsPerRound", "registry commits per round", commits, "");
+        tell("quartz", "Quartz: due time to job start", plain, Optional.empty());
         tell("quartzBatched", "Quartz, %d triggers at a time".formatted(QUARTZ_BATCH), batched, Optional.empty());
         report.single("rssMasterMib", "memory of the master", master.figures().residentMib(), "MiB");
     }
@@ -130,7 +130,7 @@ final class CronBenchmark implements LinkedAgent.Watcher {
             creations.add(() -> {
                 master.client()
                         .post("/v1/scheduler/iso8601", Optional.of(job))
-                        .orFail("The master refused a job.", "Give fewer --jobs.");
+                        .orFail("The master rejected a job.", "Lower --jobs.");
                 return true;
             });
         }
@@ -186,15 +186,15 @@ final class CronBenchmark implements LinkedAgent.Watcher {
 
     private void tell(String field, String title, Taken taken, Optional<Commits> commits) {
         tellLateness(field, title, taken, commits);
-        report.single(field + "CpuMicrosPerFire", title + ", CPU a fire", 1e6 * taken.cpuSeconds / taken.fires, "µs");
+        report.single(field + "CpuMicrosPerFire", title + ", CPU per run", 1e6 * taken.cpuSeconds / taken.fires, "µs");
     }
 
     private void tellLateness(String field, String title, Taken taken, Optional<Commits> commits) {
-        report.latency(field + "First", title + ", first time", taken.first);
+        report.latency(field + "First", title + ", first round", taken.first);
         commits.ifPresentOrElse(
                 known -> report.latency(field, title, taken.rest, known),
                 () -> report.latency(field, title, taken.rest));
-        report.single(field + "MaxMillis", title + ", the latest", taken.rest.quantile(1), "ms");
+        report.single(field + "MaxMillis", title + ", maximum", taken.rest.quantile(1), "ms");
     }
 
     @Override

@@ -41,8 +41,8 @@ final class DecisionSamples implements AutoCloseable {
     private Instant nextSlot(String path) {
         var schedule = master.get(path)
                 .orFail(
-                        "The master does not tell of a job.",
-                        "Look at master.log in the data folder, which --data keeps.")
+                        "Cannot get job details from the master.",
+                        "Check master.log in the data directory (use --data DIR to keep it).")
                 .json()
                 .get("schedule")
                 .textValue();

@@ -41,7 +41,7 @@ final class DockerBenchmark {
         }
         report.latency("docker", "POST to TASK_RUNNING, container", ours, Commits.of(apps.master()));
         report.latency("dockerRun", "docker run -d", plain);
-        report.single("dockerRatio", "the first to the second, p50", ours.quantile(0.5) / plain.quantile(0.5), "");
+        report.single("dockerRatio", "ratio of Moorage to docker run, p50", ours.quantile(0.5) / plain.quantile(0.5), "");
     }
 
     /** One container at a time on either side, so that neither engine's list grows. */
@@ -50,11 +50,11 @@ final class DockerBenchmark {
         String name = Apps.name(number);
         long from = System.nanoTime();
         apps.create(app(number));
-        long nanos = events.await(name + " runs", event -> event.ofApp(name) && event.running())
+        long nanos = events.await(name + " to start", event -> event.ofApp(name) && event.running())
                         .atNanos()
                 - from;
         apps.delete(number);
-        events.await(name + " has ended", event -> event.ofApp(name) && event.ended());
+        events.await(name + " to terminate", event -> event.ofApp(name) && event.ended());
         return nanos;
     }
 

@@ -26,8 +26,8 @@ final class DockerCommand {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> FailedException.refused(
-                        "The image of this benchmark cannot be made.",
-                        "It is made of a static busybox, which this host lacks.",
+                        "Cannot build the benchmark image.",
+                        "The image needs a static busybox, which is not installed on this host.",
                         "On Debian or Ubuntu, as root: apt-get install busybox-static"));
         Path context = Files.createDirectories(folder.resolve("image"));
         Files.copy(
@@ -66,13 +66,13 @@ final class DockerCommand {
             if (process.waitFor() != 0) {
                 throw FailedException.refused(
                         "'docker %s' failed.".formatted(arguments[0]),
-                        "What it said stands above.",
-                        "Mend what it names and run the benchmark again.");
+                        "See the Docker output above.",
+                        "Fix the error above and rerun the benchmark.");
             }
             return printed;
         } catch (IOException absent) {
             throw FailedException.refused(
-                    "There is no 'docker' command.",
+                    "Command 'docker' not found.",
                     absent.toString(),
                     "On Debian or Ubuntu: apt-get install docker.io; or use --runtime process.");
         }

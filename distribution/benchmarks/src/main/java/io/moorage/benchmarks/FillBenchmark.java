@@ -75,19 +75,19 @@ final class FillBenchmark {
             cpuNanos += filling.cpuNanos();
             rounds += filling.rounds();
             offers += filling.offers();
-            report.progress("fillings", i + 1, REPEATS);
+            report.progress("fills", i + 1, REPEATS);
         }
         report.put("workload", OfferWorkload.MultiFrameworkAllocations.name());
         report.put("agents", AGENTS);
         report.put("frameworks", KINDS.stream().mapToInt(Kind::frameworks).sum());
         report.put("tasks", tasks());
-        report.latency("fill_", "all tasks: cycles and launches", engine);
-        report.single("fill_cpu_ms", "CPU of it", cpuNanos / 1e6 / REPEATS, "ms");
-        report.latency("cycle_", "a cycle: allocation and apply", cycles);
+        report.latency("fill_", "cluster fill: cycles and launches", engine);
+        report.single("fill_cpu_ms", "CPU per fill", cpuNanos / 1e6 / REPEATS, "ms");
+        report.latency("cycle_", "cycle: allocate and apply", cycles);
         report.put("cycle_ms_p50", cycles.quantile(0.5));
         report.put("cycle_ms_p99", cycles.quantile(0.99));
         report.single("rounds", "rounds", rounds / (double) REPEATS, "");
-        report.single("heap_bytes_per_task", "heap of a task", heapOfTask(), "B");
+        report.single("heap_bytes_per_task", "heap per task", heapOfTask(), "B");
         report.put("offers", offers / REPEATS);
         report.put("share_error", 0); // nobody is left with less than it wanted
     }
@@ -143,7 +143,7 @@ final class FillBenchmark {
             cpu += threads.getCurrentThreadCpuTime() - cpuFrom;
             var offered = bench.offered();
             if (offered.isEmpty()) {
-                throw new IllegalStateException("The cluster is full before everybody has its tasks.");
+                throw new IllegalStateException("The cluster ran out of resources before all tasks were launched.");
             }
             for (var entry : offered.entrySet()) {
                 offers += entry.getValue().size();

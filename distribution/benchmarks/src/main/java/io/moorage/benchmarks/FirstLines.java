@@ -35,7 +35,7 @@ final class FirstLines implements AutoCloseable {
         pipe = folder.resolve("first-lines");
         if (new ProcessBuilder("mkfifo", pipe.toString()).inheritIO().start().waitFor() != 0) {
             throw FailedException.refused(
-                    "Cannot make a named pipe.", "'mkfifo %s' failed.".formatted(pipe), "Give another --data.");
+                    "Cannot create a named pipe.", "'mkfifo %s' failed.".formatted(pipe), "Use a different --data directory.");
         }
         // For writing too, so that neither side ever waits for the other to open it.
         file = new RandomAccessFile(pipe.toFile(), "rw");
@@ -61,8 +61,8 @@ final class FirstLines implements AutoCloseable {
         }
         throw FailedException.refused(
                 "Task %d did not run.".formatted(number),
-                "It wrote nothing within %d s.".formatted(LINE_MAX.toSeconds()),
-                "Look at up.log in the data folder; --data keeps it where you say.");
+                "The task produced no output within %d s.".formatted(LINE_MAX.toSeconds()),
+                "Check up.log in the data directory (use --data DIR to keep it).");
     }
 
     /** The process of a task, which is killed only if it still is what was started. */
@@ -73,7 +73,7 @@ final class FirstLines implements AutoCloseable {
                         .filter(command -> command.endsWith(nap(line.number())))
                         .isPresent())
                 .orElseThrow(() -> FailedException.refused(
-                        "The process of task %d is gone.".formatted(line.number()),
+                        "The process of task %d exited unexpectedly.".formatted(line.number()),
                         "It was running a moment ago.",
                         "Run the benchmark again."));
     }

@@ -59,7 +59,7 @@ final class LagBenchmark {
             asking.await(states -> "TASK_RUNNING".equals(states.get(id)));
             long killed = System.nanoTime();
             process.destroyForcibly();
-            var told = events.await(id + " has ended", event -> event.taskId().equals(id) && event.ended());
+            var told = events.await(id + " to terminate", event -> event.taskId().equals(id) && event.ended());
             stream.add(told.atNanos() - killed);
             answers.lags().add(asking.await(states -> !"TASK_RUNNING".equals(states.get(id))) - killed);
         }
@@ -68,6 +68,6 @@ final class LagBenchmark {
     private Running awaitRunning() throws InterruptedException {
         var line = lines.await(NUMBER);
         return new Running(
-                events.await("a task runs", TaskEvents.TaskEvent::running).taskId(), line);
+                events.await("a task to start", TaskEvents.TaskEvent::running).taskId(), line);
     }
 }

@@ -32,7 +32,7 @@ final class LaunchBenchmark {
         launches("launch", "one at a time", count, GAP);
         report.single(
                 "cpuUpMillisPerLaunch",
-                "CPU of up for one launch",
+                "CPU of moor up per launch",
                 (cluster.up().cpuSeconds() - before) * 1000 / count,
                 "ms");
         launches("launchBackToBack", "back to back", Math.max(1, count / 4), Duration.ZERO);
@@ -54,7 +54,7 @@ final class LaunchBenchmark {
             report.progress("launched " + title, i + 1, count);
         }
         var commits = Commits.of(apps.master());
-        report.latency(field + "FirstLine", "POST to the task's first line, " + title, started, commits);
+        report.latency(field + "FirstLine", "POST to first task output, " + title, started, commits);
         report.latency(field, "POST to TASK_RUNNING, " + title, told, commits);
     }
 
@@ -76,12 +76,12 @@ final class LaunchBenchmark {
             report.progress("killed", i + 1, count);
         }
         var commits = Commits.of(apps.master());
-        report.latency("replaceFirstLine", "kill -9 to the replacement's first line", started, commits);
-        report.latency("replace", "kill -9 to its TASK_RUNNING", told, commits);
+        report.latency("replaceFirstLine", "kill -9 to first output of the replacement", started, commits);
+        report.latency("replace", "kill -9 to TASK_RUNNING of the replacement", told, commits);
     }
 
     private long awaitRunning(String name) throws InterruptedException {
-        return events.await(name + " runs", event -> event.ofApp(name) && event.running())
+        return events.await(name + " to start", event -> event.ofApp(name) && event.running())
                 .atNanos();
     }
 }

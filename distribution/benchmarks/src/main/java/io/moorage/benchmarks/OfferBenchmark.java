@@ -82,7 +82,7 @@ final class OfferBenchmark {
         long heapOfAgents = heap();
         long from = System.nanoTime();
         register(bench, load);
-        report.single("add_ms", "adding the agents", (System.nanoTime() - from) / 1e6, "ms");
+        report.single("add_ms", "add agents", (System.nanoTime() - from) / 1e6, "ms");
         warmUp(bench, load.frameworks());
         int rounds = load.rounds() > 0
                 ? load.rounds()
@@ -91,12 +91,12 @@ final class OfferBenchmark {
             round(bench, load, load.workload() == OfferWorkload.DeclineOffers ? FOR_EVER : Duration.ZERO);
             report.progress("rounds", round + 1, rounds);
         }
-        report.latency("cycle_", "a cycle: allocation and apply", cycles);
+        report.latency("cycle_", "cycle: allocate and apply", cycles);
         report.put("cycle_ms_p50", cycles.quantile(0.5));
         report.put("cycle_ms_p99", cycles.quantile(0.99));
-        report.single("cpu_ms_per_cycle", "CPU of a cycle", cpuNanos / 1e6 / cycles.count(), "ms");
-        report.latency("rendering_", "rendering its offers", rendering);
-        report.latency("answers_", "declining them all", answers);
+        report.single("cpu_ms_per_cycle", "CPU per cycle", cpuNanos / 1e6 / cycles.count(), "ms");
+        report.latency("rendering_", "render offers", rendering);
+        report.latency("answers_", "decline all offers", answers);
         report.put("offers", offers);
         report.put("share_error", shareError);
         if (load.workload() == OfferWorkload.DeclineOffers && rounds >= load.frameworks()) {
@@ -105,7 +105,7 @@ final class OfferBenchmark {
         explain(bench, load);
         idle(bench);
         report.single(
-                "heap_bytes_per_agent", "heap of an agent", (heap() - heapOfAgents) / (double) load.agents(), "B");
+                "heap_bytes_per_agent", "heap per agent", (heap() - heapOfAgents) / (double) load.agents(), "B");
         report.put("heap_bytes", heap() - heapBefore);
         snapshots(load);
     }
@@ -131,8 +131,8 @@ final class OfferBenchmark {
             }
             bench.planNothing(asked.remove().number());
         }
-        report.latency("snapshot_", "CPU of a snapshot for another allocator", onLoop);
-        report.latency("snapshot_values_", "CPU of its values, not on the loop", values);
+        report.latency("snapshot_", "CPU per snapshot for an allocator plugin", onLoop);
+        report.latency("snapshot_values_", "CPU for snapshot values, off the event loop", values);
     }
 
     /** With a cycle to come, and so with a plan to make: the dearest that it can be. */
@@ -143,7 +143,7 @@ final class OfferBenchmark {
             bench.explain(1 + i % load.frameworks());
             explained.add(System.nanoTime() - from);
         }
-        report.latency("explain_", "explaining a framework, all agents", explained);
+        report.latency("explain_", "explain one framework across all agents", explained);
     }
 
     private static boolean hasQuotas(Load load) {
@@ -247,7 +247,7 @@ final class OfferBenchmark {
             bench.idle(load.frameworks() + i);
             time(bench, figures);
         }
-        report.latency("cycle_filtered_", "a cycle with every pair filtered", figures);
+        report.latency("cycle_filtered_", "cycle with all framework-agent pairs filtered", figures);
         report.put("cycle_filtered_ms_p50", figures.quantile(0.5));
         report.put("cycle_filtered_ms_p99", figures.quantile(0.99));
     }
@@ -258,7 +258,7 @@ final class OfferBenchmark {
         for (int i = 0; i < LOOKS; i++) {
             time(bench, figures);
         }
-        report.latency("cycle_idle_", "a cycle without a change", figures);
+        report.latency("cycle_idle_", "cycle with no changes", figures);
         report.put("cycle_idle_ms_p50", figures.quantile(0.5));
     }
 

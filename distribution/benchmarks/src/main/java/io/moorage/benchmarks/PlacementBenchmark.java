@@ -73,9 +73,9 @@ final class PlacementBenchmark {
         report.put("frameworks", load.frameworks());
         report.put("placed", placed);
         report.put("peerPlaced", containers);
-        report.single("cpuMicrosPerTask", "CPU of a task placed", own.quantile(0.5) * 1000, "us");
-        report.single("peerCpuMicrosPerTask", "the same by YARN", peers.quantile(0.5) * 1000, "us");
-        report.single("ratio", "YARN's to ours", peers.quantile(0.5) / own.quantile(0.5), "");
+        report.single("cpuMicrosPerTask", "Moorage: CPU per placed task", own.quantile(0.5) * 1000, "us");
+        report.single("peerCpuMicrosPerTask", "YARN: CPU per placed task", peers.quantile(0.5) * 1000, "us");
+        report.single("ratio", "ratio of YARN to Moorage", peers.quantile(0.5) / own.quantile(0.5), "");
     }
 
     /** How long it took to offer all agents and to launch one task on each. */

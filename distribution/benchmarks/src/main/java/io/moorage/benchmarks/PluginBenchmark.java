@@ -50,7 +50,7 @@ final class PluginBenchmark {
             remove(CALM);
             report.progress("installed", i, count);
         }
-        report.latency("installToOffer", "plugin install to its first offer", figures, Commits.of(cluster.master()));
+        report.latency("installToOffer", "plugin install to first offer", figures, Commits.of(cluster.master()));
     }
 
     /** Alternately; after each move as many requests are made unmeasured, for a process of its own begins cold. */
@@ -62,10 +62,10 @@ final class PluginBenchmark {
             move(CALM, "--out-of-process");
             roundTrips(outOfProcess, count / BLOCKS);
             move(CALM, "--in-process");
-            report.progress("blocks of requests", block, BLOCKS);
+            report.progress("request batches", block, BLOCKS);
         }
-        report.latency("roundTripInProcess", "request to a plugin in the master and back", inProcess);
-        report.latency("roundTripOutOfProcess", "the same in a process of its own", outOfProcess);
+        report.latency("roundTripInProcess", "plugin round trip, in process", inProcess);
+        report.latency("roundTripOutOfProcess", "plugin round trip, out of process", outOfProcess);
     }
 
     private void roundTrips(Figures figures, int count) {
@@ -93,15 +93,15 @@ final class PluginBenchmark {
                 offers(beside.computeIfAbsent(harm, any -> new Figures()), count / BLOCKS);
                 remove(harm.pluginId());
             }
-            report.progress("blocks of offers", block, BLOCKS);
+            report.progress("offer batches", block, BLOCKS);
         }
-        report.latency("offerAlone", "asked to offered", alone);
+        report.latency("offerAlone", "request to offer", alone);
         beside.forEach((harm, figures) -> {
             var field = "offerBeside" + harm.name().charAt(0) + harm.pluginId().substring(1);
-            report.latency(field, "the same beside a plugin that %s".formatted(harm.pluginId()), figures);
-            report.single(field + "Ratio", "ratio of their medians", figures.quantile(0.5) / alone.quantile(0.5), "");
+            report.latency(field, "request to offer while another plugin %s".formatted(harm.pluginId()), figures);
+            report.single(field + "Ratio", "ratio of medians", figures.quantile(0.5) / alone.quantile(0.5), "");
         });
-        report.latency("offerBesideBlocksFirst", "the first beside the one that blocks", firstBesideBlocked);
+        report.latency("offerBesideBlocksFirst", "first offer while another plugin blocks", firstBesideBlocked);
     }
 
     private void offers(Figures figures, int count) {
@@ -118,11 +118,11 @@ final class PluginBenchmark {
             install("idle" + i);
         }
         var after = use(quiet);
-        report.single("idleThreads", "threads of an idle plugin", (after.threads - before.threads) / IDLE, "");
-        report.single("idleRssMib", "memory of an idle plugin", (after.rssMib - before.rssMib) / IDLE, "MiB");
+        report.single("idleThreads", "threads per idle plugin", (after.threads - before.threads) / IDLE, "");
+        report.single("idleRssMib", "memory per idle plugin", (after.rssMib - before.rssMib) / IDLE, "MiB");
         report.single(
                 "idleCpuMillisPerSecond",
-                "CPU of an idle plugin",
+                "CPU per idle plugin",
                 (after.cpuMillisPerSecond - before.cpuMillisPerSecond) / IDLE,
                 "ms/s");
     }
@@ -139,10 +139,10 @@ final class PluginBenchmark {
         double from = process.cpuSeconds();
         LockSupport.parkNanos(quiet.toNanos());
         double cpuSeconds = process.cpuSeconds() - from;
-        report.single("idleProcessRssMib", "memory of an idle plugin's own process", process.residentMib(), "MiB");
+        report.single("idleProcessRssMib", "memory per idle plugin process", process.residentMib(), "MiB");
         report.single(
                 "idleProcessCpuMillisPerSecond",
-                "CPU of an idle plugin's own process",
+                "CPU per idle plugin process",
                 cpuSeconds * 1_000 / quiet.toSeconds(),
                 "ms/s");
     }
@@ -164,7 +164,7 @@ final class PluginBenchmark {
     }
 
     private void ask(String path) {
-        cluster.master().get(path).orFail("The plugin did not answer.", "Look at the cluster's log.");
+        cluster.master().get(path).orFail("The plugin did not respond.", "Check the cluster log.");
     }
 
     private void install(String id) throws IOException {

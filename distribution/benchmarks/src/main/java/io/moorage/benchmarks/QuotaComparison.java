@@ -43,14 +43,14 @@ final class QuotaComparison {
         report.put("workload", load.workload().name());
         report.put("agents", load.agents());
         report.put("frameworks", load.frameworks());
-        report.latency("cycle_", "a cycle: allocation and apply", cycles);
+        report.latency("cycle_", "cycle: allocate and apply", cycles);
         report.put("cycle_ms_p50", cycles.quantile(0.5));
         report.put("cycle_ms_p99", cycles.quantile(0.99));
-        report.latency("cycle_without_quotas_", "the same without quotas", plainCycles);
-        report.latency("cycle_cpu_", "CPU of a cycle", cpu);
+        report.latency("cycle_without_quotas_", "cycle without quotas", plainCycles);
+        report.latency("cycle_cpu_", "CPU per cycle", cpu);
         report.put("cpu_ms_per_cycle", cpu.quantile(0.5));
-        report.latency("cycle_cpu_without_quotas_", "the same without quotas", plainCpu);
-        report.single("quota_ratio", "ratio of their medians", cpu.quantile(0.5) / plainCpu.quantile(0.5), "");
+        report.latency("cycle_cpu_without_quotas_", "CPU per cycle without quotas", plainCpu);
+        report.single("quota_ratio", "ratio of medians", cpu.quantile(0.5) / plainCpu.quantile(0.5), "");
         report.put("offers", offers);
         report.put("share_error", shareError);
     }

@@ -38,16 +38,16 @@ final class ScheduleHeap {
     void measure() throws SchedulerException {
         long before = used();
         var ours = ours();
-        tell("oursHeap", "ours: heap of %d schedules".formatted(schedules), used() - before);
+        tell("oursHeap", "Moorage: schedule heap (n=%d)".formatted(schedules), used() - before);
         Reference.reachabilityFence(ours);
         ours = null;
-        tell("oursRecords", "ours: their records in the registry", recordBytes);
+        tell("oursRecords", "Moorage: schedule records in the registry", recordBytes);
         before = used();
         try (var quartz = new QuartzPeer(1)) {
             for (int i = 0; i < schedules; i++) {
                 quartz.addHourly(name(i), due(i));
             }
-            tell("quartzHeap", "Quartz: heap of %d schedules".formatted(schedules), used() - before);
+            tell("quartzHeap", "Quartz: schedule heap (n=%d)".formatted(schedules), used() - before);
         }
     }
 

@@ -24,12 +24,12 @@ final class SimulateBenchmark {
         Duration lived = live(SEED_FIRST + WARM_UP, seeds);
         double seconds = (System.nanoTime() - from) / 1e9;
         report.put("seeds", seeds);
-        report.single("seedsPerSecond", "worlds lived", seeds / seconds, "1/s");
-        report.single("simulatedSecondsPerWorld", "simulated time of one world", lived.toMillis() / 1e3 / seeds, "s");
+        report.single("seedsPerSecond", "simulations completed", seeds / seconds, "1/s");
+        report.single("simulatedSecondsPerWorld", "simulated time per simulation", lived.toMillis() / 1e3 / seeds, "s");
         report.single("simulatedSecondsPerSecond", "simulated time", lived.toMillis() / 1e3 / seconds, "s/s");
         report.single(
                 "cpuMillisPerWorld",
-                "CPU of one world, JIT and GC included",
+                "CPU per simulation, including JIT and GC",
                 (process.cpuSeconds() - cpuBefore) * 1000 / seeds,
                 "ms");
     }
@@ -38,7 +38,7 @@ final class SimulateBenchmark {
         var lived = Duration.ZERO;
         for (int i = 0; i < seeds; i++) {
             lived = lived.plus(RandomWorld.live(first + i).lived());
-            report.progress("worlds", i + 1, seeds);
+            report.progress("simulations", i + 1, seeds);
         }
         return lived;
     }

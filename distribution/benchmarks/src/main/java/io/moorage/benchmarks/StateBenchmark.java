@@ -60,14 +60,14 @@ final class StateBenchmark {
             double alone = framework.declineFor(time) / (double) time.toSeconds();
             var one = poll(1, framework, time);
             var many = poll(pollers, framework, time);
-            report.latency("one", "/state, one who asks", one.state());
-            report.latency("many", "/state, %d who ask".formatted(pollers), many.state());
-            report.latency("health", "/health beside them", many.health());
-            report.single("bytes", "a body", bytes.get() / 1e6, "MB");
-            report.single("offersPerSecond", "offers declined, nobody asks", alone, "1/s");
+            report.latency("one", "/state, 1 poller", one.state());
+            report.latency("many", (pollers == 1 ? "/state, %d poller" : "/state, %d pollers").formatted(pollers), many.state());
+            report.latency("health", "/health during polling", many.health());
+            report.single("bytes", "/state response size", bytes.get() / 1e6, "MB");
+            report.single("offersPerSecond", "offers declined, no pollers", alone, "1/s");
             report.single(
                     "offersPerSecondPolled",
-                    "offers declined, %d ask".formatted(pollers),
+                    (pollers == 1 ? "offers declined, %d poller" : "offers declined, %d pollers").formatted(pollers),
                     many.offersPerSecond(),
                     "1/s");
         } finally {
@@ -115,7 +115,7 @@ final class StateBenchmark {
                 var answer = connection.get(path);
                 long took = System.nanoTime() - from;
                 if (answer.status() != 200) {
-                    throw new IOException("%s was answered with %d.".formatted(path, answer.status()));
+                    throw new IOException("%s returned status %d.".formatted(path, answer.status()));
                 }
                 synchronized (figures) {
                     figures.add(took);

@@ -38,11 +38,11 @@ final class SteadyBenchmark {
         start(MANY, load.tasks(), load);
         report.single(
                 "startedPerSecond",
-                "tasks started, until the last runs",
+                "task start rate, until all are running",
                 load.tasks() / ((System.nanoTime() - from) / 1e9),
                 "1/s");
         var many = use(load.window(), "with %d tasks".formatted(load.tasks()));
-        tell("Up", "up", one.up(), many.up(), load.tasks());
+        tell("Up", "moor up", one.up(), many.up(), load.tasks());
         tell("Keeper", "keeper", one.keeper(), many.keeper(), load.tasks());
         var commits = Commits.of(apps.master());
         report.put("commitP50Millis", commits.p50Millis());
@@ -59,7 +59,7 @@ final class SteadyBenchmark {
                 "MiB");
         report.single(
                 "rss%sKibPerTask".formatted(field),
-                "the difference, per task",
+                "additional memory per task",
                 (many.residentMib() - one.residentMib()) * 1024 / tasks,
                 "KiB");
         report.single(
@@ -74,7 +74,7 @@ final class SteadyBenchmark {
                 "ms/s");
         report.single(
                 "cpu%sMillisPerSecondPerTask".formatted(field),
-                "the difference, per task",
+                "additional CPU per task",
                 (many.cpuMillisPerSecond() - one.cpuMillisPerSecond()) / tasks,
                 "ms/s");
     }
@@ -83,7 +83,7 @@ final class SteadyBenchmark {
         String name = Apps.name(number);
         apps.create(app(number, instances, load.checkInterval()));
         for (int i = 1; i <= instances; i++) {
-            events.await("%d of %s run".formatted(i, name), event -> event.ofApp(name) && event.running());
+            events.await("instance %d of %s to start".formatted(i, name), event -> event.ofApp(name) && event.running());
             report.progress("started", i, instances);
         }
     }
@@ -106,7 +106,7 @@ final class SteadyBenchmark {
         var up = cluster.up();
         var keeper = cluster.keeper();
         events.pause(SETTLE);
-        report.say("watching for %d s %s".formatted(window.toSeconds(), when));
+        report.say("measuring for %d s %s".formatted(window.toSeconds(), when));
         double upBefore = up.cpuSeconds();
         double keeperBefore = keeper.cpuSeconds();
         long from = System.nanoTime();

@@ -65,9 +65,9 @@ final class TaskEvents implements AutoCloseable {
                     .ifPresent(this::read);
         }
         throw FailedException.refused(
-                "This did not happen: %s.".formatted(what),
-                "No event said so within %d s.".formatted(EVENT_MAX.toSeconds()),
-                "Look at up.log in the data folder; --data keeps it where you say.");
+                "Timed out waiting for %s.".formatted(what),
+                "No matching event arrived within %d s.".formatted(EVENT_MAX.toSeconds()),
+                "Check up.log in the data directory (use --data DIR to keep it).");
     }
 
     private void read(EventStream.Event event) {

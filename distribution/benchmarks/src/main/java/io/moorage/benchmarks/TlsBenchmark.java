@@ -121,16 +121,16 @@ final class TlsBenchmark implements AutoCloseable {
 
     void measure(int count) {
         var message = Buffer.buffer(new byte[MESSAGE_BYTES]);
-        compare("request", "a request and its answer", count, side -> ask(side.port(), side.client()));
+        compare("request", "request and response", count, side -> ask(side.port(), side.client()));
         // There and back are two.
         compare(
                 "message",
-                "two messages of an agent link",
+                "two agent link messages",
                 count,
                 side -> side.link().exchange(message.copy()));
         compare(
                 "connection",
-                "a new connection",
+                "new connection",
                 count / 10,
                 side -> done(side.dialler().connect(side.port(), "127.0.0.1").compose(NetSocket::close)));
     }
@@ -151,9 +151,9 @@ final class TlsBenchmark implements AutoCloseable {
             report.progress(title, block, BLOCKS);
         }
         double all = (double) each * BLOCKS;
-        report.single(field + "PlainCpuMicros", title + ", in clear text", clear / all, "us CPU");
+        report.single(field + "PlainCpuMicros", title + ", plaintext", clear / all, "us CPU");
         report.single(field + "TlsCpuMicros", title + ", with TLS", encrypted / all, "us CPU");
-        report.single(field + "AddedCpuMicros", "TLS adds", (encrypted - clear) / all, "us CPU");
+        report.single(field + "AddedCpuMicros", "TLS overhead", (encrypted - clear) / all, "us CPU");
     }
 
     private double cpuMicros(Side side, int times, Action action) {

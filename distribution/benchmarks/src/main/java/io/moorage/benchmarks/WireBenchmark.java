@@ -103,14 +103,14 @@ final class WireBenchmark {
         }
 
         void report(int tasks) throws IOException, InterruptedException {
-            report("Tasks", "tasks known to run", "a task until it runs", launches, launchCpuSeconds, tasks);
-            report("Ends", "tasks known to be over", "an end", ends, endCpuSeconds, tasks - kills(tasks));
-            rate("Kills", "kills, one by one", kills(tasks) / (kills.quantile(0.5) / 1e3));
+            report("Tasks", "tasks reported running", "per launch", launches, launchCpuSeconds, tasks);
+            report("Ends", "tasks reported terminal", "per termination", ends, endCpuSeconds, tasks - kills(tasks));
+            rate("Kills", "sequential kills", kills(tasks) / (kills.quantile(0.5) / 1e3));
             try (var framework = new WireFramework(master.port(), encoding)) {
                 framework.callOneByOne(CALLS);
                 long from = System.nanoTime();
                 framework.callOneByOne(CALLS);
-                rate("Calls", "calls on one connection, one by one", CALLS / ((System.nanoTime() - from) / 1e9));
+                rate("Calls", "sequential calls on one connection", CALLS / ((System.nanoTime() - from) / 1e9));
             }
         }
 
@@ -122,7 +122,7 @@ final class WireBenchmark {
             rate(key, what, tasks / (times.quantile(0.5) / 1e3));
             report.single(
                     name + key + "CpuMicros",
-                    "CPU of the master " + one + ", " + name,
+                    "master CPU " + one + ", " + name,
                     1e6 * cpuSeconds / times.count() / tasks,
                     "µs");
         }

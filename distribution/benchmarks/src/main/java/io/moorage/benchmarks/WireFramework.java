@@ -108,7 +108,7 @@ final class WireFramework implements AutoCloseable {
                 } else if (status == 202) {
                     room.release();
                 } else {
-                    throw new IOException("A call was answered with " + status);
+                    throw new IOException("A call returned status " + status);
                 }
             }
         } catch (IOException closed) {
@@ -125,7 +125,7 @@ final class WireFramework implements AutoCloseable {
             }
             int count = stream.read(chunk);
             if (count < 0) {
-                throw new IOException("The master ended the stream.");
+                throw new IOException("The master closed the stream.");
             }
             for (var record : records.read(Arrays.copyOf(chunk, count))) {
                 heard.add(CODEC.decode(encoding, record, Schema.mesosV1().message("scheduler.Event")));
@@ -349,7 +349,7 @@ final class WireFramework implements AutoCloseable {
                 connection.post(head, encoded("DECLINE", "decline", nothing));
                 connection.flush();
                 if (connection.read().status() != 202) {
-                    throw new IOException("The master refused a call that declines nothing.");
+                    throw new IOException("The master rejected a no-op DECLINE call.");
                 }
             }
         }
@@ -364,7 +364,7 @@ final class WireFramework implements AutoCloseable {
     private void take(int calls) throws IOException {
         room.acquireUninterruptibly(calls);
         if (broken) {
-            throw new IOException("The master refused a call or closed the connection.");
+            throw new IOException("The master rejected a call or closed the connection.");
         }
     }
 

@@ -47,7 +47,7 @@ final class YarnProcess implements AutoCloseable {
         }
         var jars = folder.resolve("lib");
         if (!Files.isDirectory(jars)) {
-            surroundings.err().println("fetching YARN's scheduler, 85 MB, into '%s'".formatted(folder));
+            surroundings.err().println("downloading the YARN scheduler (85 MB) to '%s'".formatted(folder));
             fetch(folder, jars);
         }
         var log = folder.resolve("log");
@@ -85,9 +85,9 @@ final class YarnProcess implements AutoCloseable {
                 .redirectOutput(log.toFile());
         if (maven.start().waitFor() != 0) {
             throw FailedException.refused(
-                    "YARN's scheduler cannot be fetched.",
-                    "Maven's words are in '%s'.".formatted(log),
-                    "Mend what they name, or run the benchmark without --peer.");
+                    "Cannot download the YARN scheduler.",
+                    "See the Maven output in '%s'.".formatted(log),
+                    "Fix the error reported there, or run the benchmark without --peer.");
         }
         Files.move(coming, jars, StandardCopyOption.ATOMIC_MOVE);
     }
@@ -104,9 +104,9 @@ final class YarnProcess implements AutoCloseable {
         var line = answers.readLine();
         if (line == null) {
             throw FailedException.refused(
-                    "YARN's scheduler has ended.",
-                    "What it said is in '%s'.".formatted(log),
-                    "It wants a JDK, and 4 GB of memory for 10,000 agents.");
+                    "The YARN scheduler exited.",
+                    "See its output in '%s'.".formatted(log),
+                    "YARN needs a JDK, and 4 GB of memory for 10,000 agents.");
         }
         return line;
     }
