@@ -53,7 +53,7 @@ final class FillBenchmark {
     }
 
     /** One cluster's filling. */
-    private record Filling(long nanos, long cpuNanos, int rounds, long offers, Figures cycles) {}
+    private record Filling(long nanos, long cpuNanos, int rounds, long offers, Figures cycles, double shareError) {}
 
     FillBenchmark(Report report) {
         this.report = report;
@@ -68,6 +68,7 @@ final class FillBenchmark {
         long cpuNanos = 0;
         long rounds = 0;
         long offers = 0;
+        double shareError = 0;
         for (int i = 0; i < REPEATS; i++) {
             var filling = fill();
             engine.add(filling.nanos());
@@ -75,6 +76,7 @@ final class FillBenchmark {
             cpuNanos += filling.cpuNanos();
             rounds += filling.rounds();
             offers += filling.offers();
+            shareError = Math.max(shareError, filling.shareError());
             report.progress("fills", i + 1, REPEATS);
         }
         report.put("workload", OfferWorkload.MultiFrameworkAllocations.name());
@@ -89,7 +91,7 @@ final class FillBenchmark {
         report.single("rounds", "rounds", rounds / (double) REPEATS, "");
         report.single("heap_bytes_per_task", "heap per task", heapOfTask(), "B");
         report.put("offers", offers / REPEATS);
-        report.put("share_error", 0); // nobody is left with less than it wanted
+        report.put("share_error", shareError);
     }
 
     private static int tasks() {
@@ -160,7 +162,28 @@ final class FillBenchmark {
             bench.pass(Duration.ofSeconds(1));
             rounds++;
         }
-        return new Filling(nanos, cpu, rounds, offers, cycles);
+        return new Filling(nanos, cpu, rounds, offers, cycles, shareError(bench.allocated(), members));
+    }
+
+    /** The largest error of any framework. All tasks fit in the cluster, so a framework's fair share is its demand. */
+    private static double shareError(Map<Integer, Resources> allocated, Map<Integer, Member> members) {
+        double error = 0;
+        for (var member : members.entrySet()) {
+            var kind = member.getValue().kind;
+            var held = allocated.getOrDefault(member.getKey(), Resources.NONE);
+            error = Math.max(error, shareError(held, kind.task(), kind.tasks()));
+        }
+        return error;
+    }
+
+    /** The gap between an allocation and the demand, in agents, for the resource with the largest gap. */
+    static double shareError(Resources allocated, Resources task, int tasks) {
+        double error = 0;
+        for (var name : List.of(Resources.CPUS, Resources.MEM)) {
+            long gap = Math.abs(allocated.thousandths(name) - tasks * task.thousandths(name));
+            error = Math.max(error, gap / (double) AGENT.thousandths(name));
+        }
+        return error;
     }
 
     private static List<SchedulerCall> answer(int number, Member member, List<Offer> offers) {

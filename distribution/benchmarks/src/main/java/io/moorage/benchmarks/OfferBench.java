@@ -241,14 +241,32 @@ final class OfferBench {
 
     /** What a cycle offered to the framework of each number. */
     Map<Integer, List<Offer>> offered() {
-        var byId = new HashMap<FrameworkId, Integer>();
-        frameworks.forEach(
-                (plugin, id) -> byId.put(id, Integer.parseInt(plugin.value().substring(1))));
+        var byId = numbers();
         var offered = new HashMap<Integer, List<Offer>>();
         offers.forEach(made -> offered.put(
                 Objects.requireNonNull(byId.get(made.frameworkId())),
                 made.offers().render().offers()));
         return offered;
+    }
+
+    /** The resources of each framework's tasks according to the engine, by framework number. */
+    Map<Integer, Resources> allocated() {
+        var numbers = numbers();
+        var allocated = new HashMap<Integer, Resources>();
+        for (var agent : leadership.released().agents()) {
+            for (var task : agent.tasks().values()) {
+                int number = Objects.requireNonNull(numbers.get(task.key().frameworkId()));
+                allocated.merge(number, task.info().resources(), Resources::plus);
+            }
+        }
+        return allocated;
+    }
+
+    private Map<FrameworkId, Integer> numbers() {
+        var numbers = new HashMap<FrameworkId, Integer>();
+        frameworks.forEach(
+                (plugin, id) -> numbers.put(id, Integer.parseInt(plugin.value().substring(1))));
+        return numbers;
     }
 
     /** One batch of a framework. */

@@ -37,7 +37,7 @@ class BenchVerbTest {
         assertThat(json.fieldNames())
                 .toIterable()
                 .contains("moorage", "java", "os", "loadAverageBefore", "loadAverageAfter", "cpuBenchmarkSeconds");
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("worlds: 1 of 1");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("simulations: 1 of 1");
     }
 
     @Test

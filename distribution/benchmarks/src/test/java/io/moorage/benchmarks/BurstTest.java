@@ -37,7 +37,7 @@ class BurstTest {
         burst.over();
 
         // when, then
-        assertThatThrownBy(burst::await).isInstanceOf(FailedException.class).hasMessageContaining("not each ran once");
+        assertThatThrownBy(burst::await).isInstanceOf(FailedException.class).hasMessageContaining("Not every job ran exactly once");
     }
 
     @Test
@@ -47,6 +47,6 @@ class BurstTest {
         burst.over();
 
         // when, then
-        assertThatThrownBy(burst::await).isInstanceOf(FailedException.class).hasMessageContaining("not each ran once");
+        assertThatThrownBy(burst::await).isInstanceOf(FailedException.class).hasMessageContaining("Not every job ran exactly once");
     }
 }
