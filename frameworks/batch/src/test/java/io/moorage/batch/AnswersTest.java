@@ -54,7 +54,7 @@ class AnswersTest {
         assertThat(host.get("").at("/frameworkId").asText()).isEqualTo("test-F1");
         var whole = host.get("/sweep");
         assertThat(whole.at("/definition/array").asText()).isEqualTo("0-4");
-        assertThat(whole.at("/why/0").asText()).isEqualTo("5 tasks wait for an offer that is large enough.");
+        assertThat(whole.at("/why/0").asText()).isEqualTo("5 tasks are waiting for an offer with enough resources.");
     }
 
     @Test
@@ -85,7 +85,7 @@ class AnswersTest {
     @Test
     void shouldRefuseWithTheStatusThatFits() {
         send("POST", "", JOB);
-        refused(409, "There is a job 'sweep' already. Remove it first, or choose another id.", send("POST", "", JOB));
+        refused(409, "Job 'sweep' already exists. Remove it first, or choose another ID.", send("POST", "", JOB));
         refused(400, "The body is not JSON: Unexpected end-of-input", send("POST", "", "{"));
         refused(400, "The body is empty", send("POST", "", ""));
         refused(
@@ -94,14 +94,14 @@ class AnswersTest {
                 send("POST", "", "{'array':1}"));
         refused(
                 422,
-                "Job 'late' is to run after 'none', which does not exist.",
+                "Job 'late' depends on job 'none', which does not exist.",
                 send("POST", "", "{'id':'late','command':'x','array':1,'after':['none']}"));
-        refused(404, "There is no job 'none'.", send("GET", "/none", ""));
-        refused(404, "There is no job 'none'.", send("DELETE", "/none", ""));
-        refused(404, "There is no job 'none'.", send("GET", "/none/results", ""));
-        refused(404, "There is no job 'none'.", send("POST", "/none/retry", ""));
-        refused(404, "is not answered here", send("GET", "/sweep/else", ""));
-        refused(404, "is not answered here", send("GET", "/sweep/results/0", ""));
+        refused(404, "Job 'none' does not exist.", send("GET", "/none", ""));
+        refused(404, "Job 'none' does not exist.", send("DELETE", "/none", ""));
+        refused(404, "Job 'none' does not exist.", send("GET", "/none/results", ""));
+        refused(404, "Job 'none' does not exist.", send("POST", "/none/retry", ""));
+        refused(404, "No such endpoint", send("GET", "/sweep/else", ""));
+        refused(404, "No such endpoint", send("GET", "/sweep/results/0", ""));
         refused(405, "use GET or POST", send("PUT", "", JOB));
         refused(405, "use GET or DELETE", send("PUT", "/sweep", JOB));
         refused(405, "use GET.", send("POST", "/sweep/results", ""));
@@ -110,10 +110,10 @@ class AnswersTest {
         refused(400, "'limit' is '0'", send("GET", "/sweep/results?limit=0", ""));
         refused(400, "'limit' is '10001'", send("GET", "/sweep/results?limit=10001", ""));
         refused(400, "'from' is '-1'", send("GET", "/sweep/results?from=-1", ""));
-        refused(400, "Say which tasks", send("POST", "/sweep/retry", "{'failed':false}"));
-        refused(400, "Say which tasks", send("POST", "/sweep/retry", "{'indices':'x'}"));
-        refused(400, "Say which tasks", send("POST", "/sweep/retry", "[]"));
-        refused(422, "Job 'sweep' has the indices 0-4, not 3-5.", send("POST", "/sweep/retry", "{'indices':'3-5'}"));
+        refused(400, "Specify the tasks to retry", send("POST", "/sweep/retry", "{'failed':false}"));
+        refused(400, "Specify the tasks to retry", send("POST", "/sweep/retry", "{'indices':'x'}"));
+        refused(400, "Specify the tasks to retry", send("POST", "/sweep/retry", "[]"));
+        refused(422, "Job 'sweep' has indices 0-4, which do not cover 3-5.", send("POST", "/sweep/retry", "{'indices':'3-5'}"));
     }
 
     @Test
@@ -121,7 +121,7 @@ class AnswersTest {
         var tasks = "'" + "x".repeat(60_000) + "',";
         refused(
                 422,
-                "at most 786432 are allowed. Use one command with an 'array' of indices",
+                "(limit 786432). Use one command with an 'array' of indices",
                 send("POST", "", "{'id':'huge','tasks':[" + tasks.repeat(14) + "'x']}"));
         for (int i = 0; i < 10; i++) {
             assertThat(send("POST", "", "{'id':'j%d','command':'x','array':200000}".formatted(i))
@@ -130,7 +130,7 @@ class AnswersTest {
         }
         refused(
                 422,
-                "The jobs have 2000000 tasks; with these 1 they had more than 2000000, which is the bound.",
+                "Existing jobs have 2000000 tasks; adding 1 would exceed the limit of 2000000.",
                 send("POST", "", "{'id':'more','command':'x','array':1}"));
         send("DELETE", "/j0", "");
         for (int i = 10; i < 1001; i++) {
@@ -138,6 +138,6 @@ class AnswersTest {
                             .status())
                     .isEqualTo(201);
         }
-        refused(422, "There are 1000 jobs, as many as are allowed.", send("POST", "", JOB));
+        refused(422, "The limit of 1000 jobs has been reached.", send("POST", "", JOB));
     }
 }

@@ -58,7 +58,7 @@ class ScenarioTest {
                 .containsEntry("MOORAGE_TRY", "1")
                 .containsEntry("A", "b");
         assertThat(host.world().suppressed()).as("nothing more may be launched").isTrue();
-        assertThat(host.get("/sweep").get("why").toString()).contains("3 tasks wait because 2 are under way");
+        assertThat(host.get("/sweep").get("why").toString()).contains("3 tasks are waiting because the job has reached its concurrency limit (2 active)");
         // when
         host.runAll();
         // then
@@ -118,7 +118,7 @@ class ScenarioTest {
         assertThat(results.at("/1/agentId").asText()).isEqualTo("a1");
         assertThat(host.task(results.at("/1/taskId").asText()).index()).isEqualTo(1);
         assertThat(host.get("/sweep").at("/lastFailures/1/sentence").asText())
-                .isEqualTo("Task 2 was ended by signal 9: Command ended");
+                .isEqualTo("Task 2 was killed by signal 9: Command ended");
         // when
         var retried = BatchHost.json(host.request("POST", "/sweep/retry", "{'failed':true}"));
         host.offer();
@@ -249,7 +249,7 @@ class ScenarioTest {
         host.offer();
         // then
         assertThat(host.tasks()).hasSize(1);
-        assertThat(host.get("/sweep").get("why").toString()).contains("1 tasks are on agents that cannot be reached");
+        assertThat(host.get("/sweep").get("why").toString()).contains("Waiting for 1 task on an unreachable agent");
         // when
         host.agentUp(a1);
         host.exit(task, 0);
@@ -270,7 +270,7 @@ class ScenarioTest {
         host.offer();
         // then
         assertThat(host.tasks()).as("nothing is known, nothing is replaced").hasSize(1);
-        assertThat(host.get("/sweep").get("why").toString()).contains("have not been heard of");
+        assertThat(host.get("/sweep").get("why").toString()).contains("not reregistered since this master became leader");
         // when
         host.live("sweep").forEach(t -> host.end(t, TaskState.TASK_LOST, Optional.empty()));
         host.world().restartQuietly();
@@ -452,7 +452,7 @@ class ScenarioTest {
         host.offer();
         host.world().progress();
         assertThat(host.live("merge")).isEmpty();
-        assertThat(host.get("/merge").get("why").toString()).contains("waits for the success of job 'split'.");
+        assertThat(host.get("/merge").get("why").toString()).contains("Waiting for job 'split' to succeed.");
 
         // when one of its tasks fails
         host.exit(live("split", 0), 0);
@@ -461,7 +461,7 @@ class ScenarioTest {
 
         // then
         assertThat(host.live("merge")).isEmpty();
-        assertThat(host.get("/merge").get("why").toString()).contains("of which 1 tasks failed: retry them.");
+        assertThat(host.get("/merge").get("why").toString()).contains("but 1 of its tasks failed. Retry the failed tasks.");
         assertThat(host.request("DELETE", "/split", "").status()).isEqualTo(409);
 
         // when it succeeds after all, under another leader
@@ -515,7 +515,7 @@ class ScenarioTest {
         host.offer();
         // then
         assertThat(host.get("/big").get("why").toString())
-                .contains("1 tasks wait for an offer that is large enough.")
+                .contains("1 task is waiting for an offer with enough resources.")
                 .contains("agent 'a1' offers 2 cpus, 3.5 are needed");
         assertThat(host.on(east)).hasSize(1);
         assertThat(host.get("/east").get("why").toString())
@@ -572,7 +572,7 @@ class ScenarioTest {
         // then
         assertThat(live("torn", 1).killWanted()).as("it is left alone").isFalse();
         assertThat(host.get("").get("unreadableRecords").get("chunk:torn/0").asText())
-                .contains("8 bytes");
+                .contains("size in bytes is 8,");
         assertThat(host.request("POST", "", "{'id':'torn','command':'x','array':1}")
                         .status())
                 .isEqualTo(409);

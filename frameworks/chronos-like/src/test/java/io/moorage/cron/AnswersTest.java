@@ -113,7 +113,7 @@ class AnswersTest {
         var refused = host.request("POST", "/v1/scheduler/iso8601", "{'name':'a/b','command':'true'}");
         assertThat(refused.status()).isEqualTo(400);
         assertThat(SchedulerHost.json(refused).get("status").asText()).isEqualTo("Bad Request");
-        assertThat(SchedulerHost.json(refused).get("message").asText()).startsWith("'a/b' is no job name");
+        assertThat(SchedulerHost.json(refused).get("message").asText()).startsWith("Invalid job name 'a/b'");
         for (var body : new String[] {"", "[]", "{", "null", "{} {}", "[".repeat(100_000)}) {
             assertThat(host.request("POST", "/v1/scheduler/iso8601", body).status())
                     .as(body.substring(0, Math.min(9, body.length())))

@@ -136,7 +136,7 @@ class ScenarioTest {
                         .get("moorage.explain")
                         .get("sentences")
                         .toString())
-                .contains("The run of 2026-01-01T00:01:00Z is on agent 'a1'");
+                .contains("The run scheduled for 2026-01-01T00:01:00Z is on agent 'a1'");
     }
 
     @Test
@@ -265,9 +265,9 @@ class ScenarioTest {
         depend("b", "'parents':['a']");
         depend("c", "'parents':['b']");
 
-        assertThat(refusal("dependency", "'name':'x','parents':['x']")).contains("'x' would wait for itself");
-        assertThat(refusal("dependency", "'name':'b','parents':['c']")).contains("'b' would wait for itself");
-        assertThat(refusal("dependency", "'name':'a','parents':['a','c']")).contains("'a' would wait for itself");
+        assertThat(refusal("dependency", "'name':'x','parents':['x']")).contains("'x' would create a dependency cycle");
+        assertThat(refusal("dependency", "'name':'b','parents':['c']")).contains("'b' would create a dependency cycle");
+        assertThat(refusal("dependency", "'name':'a','parents':['a','c']")).contains("'a' would create a dependency cycle");
         assertThat(refusal("dependency", "'name':'x','parents':['gone']"))
                 .isEqualTo("Parent 'gone' of job 'x' does not exist. Create it first.");
         assertThat(job("b").get("parents").toString()).isEqualTo("[\"a\"]");
@@ -472,7 +472,7 @@ class ScenarioTest {
                         .get("moorage.explain")
                         .get("sentences")
                         .toString())
-                .contains("waits for an offer");
+                .contains("is waiting for a matching offer");
     }
 
     @Test
@@ -532,7 +532,7 @@ class ScenarioTest {
         create("a", "'schedule':'R1//PT24H'");
         end(onlyTask("a"), TaskState.TASK_FINISHED);
         assertThat(explained("a").get("finished").asBoolean()).isTrue();
-        assertThat(explained("a").get("sentences").toString()).contains("Its last slot has passed");
+        assertThat(explained("a").get("sentences").toString()).contains("The schedule has ended");
 
         // when
         host.advance(Duration.ofSeconds(2));

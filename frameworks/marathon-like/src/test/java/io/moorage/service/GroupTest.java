@@ -191,7 +191,7 @@ class GroupTest {
         assertThat(send("PUT", "/v2/apps", "[" + "0,".repeat(1000) + "0]", 422)
                         .get("message")
                         .asText())
-                .contains("1001 apps", "1000");
+                .contains("Too many apps in one request: 1001", "1000");
         assertThat(send("PUT", "/v2/apps", large, 422).get("message").asText()).contains("characters");
         assertThat(apps()).isEmpty();
     }

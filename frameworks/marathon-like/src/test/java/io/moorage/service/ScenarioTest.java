@@ -268,7 +268,7 @@ class ScenarioTest {
         var explained =
                 host.get("/v2/apps/loop?embed=moorage.explain").get("app").get("moorage.explain");
         assertThat(explained.get("sentences").toString())
-                .contains("was ended by signal 9: Command ended.")
+                .contains("was killed by signal 9: Command ended.")
                 .contains("The next try is in 60.0 s");
         assertThat(explained.at("/lastExits/0/exit/signal").asInt()).isEqualTo(9);
         assertThat(explained.has("nextTryAt")).isTrue();

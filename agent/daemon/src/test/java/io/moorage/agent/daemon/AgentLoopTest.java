@@ -95,7 +95,7 @@ class AgentLoopTest {
             loop.offer(new AgentInput.LinkClosed(i));
         }
         assertThat(loop.offer(new AgentInput.LinkClosed(0))).isFalse();
-        assertThat(loop.ended()).isCompletedWithValueMatching(sentence -> sentence.contains("takes no more"));
+        assertThat(loop.ended()).isCompletedWithValueMatching(sentence -> sentence.contains("event queue is full"));
     }
 
     private AgentLoop loop(Journal journal, AgentLoop.Effects effects) {

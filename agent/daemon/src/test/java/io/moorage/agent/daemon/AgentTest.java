@@ -187,7 +187,7 @@ class AgentTest {
             master.hear(ToMaster.Hello.class);
 
             // then
-            assertThat(master.closes.poll(20, TimeUnit.SECONDS)).contains("The master said nothing");
+            assertThat(master.closes.poll(20, TimeUnit.SECONDS)).contains("No message received from the master");
             assertThat(agent.ended()).isNotDone();
         }
     }
@@ -206,7 +206,7 @@ class AgentTest {
 
             // then
             assertThat(master.closes.poll(20, TimeUnit.SECONDS))
-                    .contains("Master %s leads.".formatted(second.address()));
+                    .contains("Master %s is the leader.".formatted(second.address()));
             assertThat(agent.ended()).isNotDone();
         }
     }
@@ -243,7 +243,7 @@ class AgentTest {
             master.admit();
 
             // then
-            assertThat(garbage).contains("what is no frame");
+            assertThat(garbage).contains("malformed frame");
             assertThat(gap).contains("is missing");
             assertThat(agent.ended()).isNotDone();
         }
@@ -289,7 +289,7 @@ class AgentTest {
             master.say(new ToAgent.Leading("0.1"));
 
             // then
-            assertThat(master.closes.poll(20, TimeUnit.SECONDS)).contains("already heard one of term 5");
+            assertThat(master.closes.poll(20, TimeUnit.SECONDS)).contains("already seen a leader for term 5");
             assertThat(agent.ended()).isNotDone();
         }
     }
@@ -313,7 +313,7 @@ class AgentTest {
         try (var agent = start("boot-1")) {
             assertThatThrownBy(() -> start("boot-1"))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("is in use by the agent of process %d"
+                    .hasMessageContaining("is in use by another agent (process %d)"
                             .formatted(ProcessHandle.current().pid()));
             assertThat(agent.ended()).isNotDone();
         }
@@ -333,7 +333,7 @@ class AgentTest {
 
             // then
             assertThat(failed.reason()).contains(StatusReason.CONTAINER_LAUNCH_FAILED);
-            assertThat(failed.message()).contains("No runtime of this agent (fake) takes task 't'");
+            assertThat(failed.message()).contains("No runtime on this agent (fake) can run task 't'");
             assertThat(get(agent, "/metrics/snapshot").body()).contains("\"slave/container_launch_errors\":1.0");
             assertThat(agent.ended()).isNotDone();
         }

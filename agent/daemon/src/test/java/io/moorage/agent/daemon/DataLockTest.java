@@ -36,7 +36,7 @@ class DataLockTest {
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatThrownBy(() -> DataLock.take(directory))
                         .isInstanceOf(IOException.class)
-                        .hasMessageContaining("in use by the agent of process %d".formatted(process.pid()));
+                        .hasMessageContaining("is in use by another agent (process %d)".formatted(process.pid()));
             }
 
             // when

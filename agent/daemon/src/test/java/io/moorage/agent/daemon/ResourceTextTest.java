@@ -52,19 +52,19 @@ class ResourceTextTest {
                     cpus             | expected NAME:VALUE
                     cpus:            | expected a value after the colon
                     cpus:many        | expected a number, a range list or a set
-                    cpus:-1          | expected a number that is not negative
+                    cpus:-1          | expected a non-negative number
                     cpus:1e300       | expected a number up to
-                    cpus:1;cpus:2    | expected each name once
+                    cpus:1;cpus:2    | expected each name to appear only once
                     ports:[1-        | expected ranges like
-                    ports:[9-1]      | expected ranges that go up
-                    ports:[1-9999999999] | expected ranges that go up
+                    ports:[9-1]      | expected ascending ranges
+                    ports:[1-9999999999] | expected ascending ranges
                     tags:{a          | expected a set like
-                    cpus(web:1       | with or without one (role)
-                    cpus(a)(b):1     | with or without one (role)
-                    cpus():1         | with or without one (role)
-                    cafés:1          | a name of letters
+                    cpus(web:1       | optionally followed by one (role)
+                    cpus(a)(b):1     | optionally followed by one (role)
+                    cpus():1         | optionally followed by one (role)
+                    cafés:1          | a name consisting of letters
                     cpus:NaN         | expected a number, a range list or a set
-                    cpus(a):1;cpus(a):2 | expected each name once for each role
+                    cpus(a):1;cpus(a):2 | expected each name to appear only once per role
                     [{"name":"cpus"} | expected a JSON array
                     [1]              | expected an object for each resource
                     [{"name":"cpus"}] | expected a 'type'
@@ -77,8 +77,8 @@ class ResourceTextTest {
                     [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"revocable":true}] | expected an object as 'revocable'
                     [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"throttled":{}}] | expected no field 'throttled'
                     [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"role":"a","reservations":[]}] | not both
-                    [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"reservations":[{"type":"DYNAMIC","role":"a"}]}] | made by operations
-                    [{"name":"disk","type":"SCALAR","scalar":{"value":1},"disk":{"persistence":{"id":"a"},"volume":{"container_path":"p"}}}] | made by operations
+                    [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"reservations":[{"type":"DYNAMIC","role":"a"}]}] | created by operations
+                    [{"name":"disk","type":"SCALAR","scalar":{"value":1},"disk":{"persistence":{"id":"a"},"volume":{"container_path":"p"}}}] | created by operations
                     [{"name":"disk","type":"SCALAR","scalar":{"value":1},"disk":{"source":{"type":"MOUNT"}}}] | expected a 'mount' with its 'root'
                     """)
     void shouldSayWhichPartIsWrong(String text, String expected) {
@@ -171,7 +171,7 @@ class ResourceTextTest {
 
         // when, then
         assertThatThrownBy(() -> ResourceText.resources("[%s, %s]".formatted(mount, mount)))
-                .hasMessageContaining("expected each whole disk once");
+                .hasMessageContaining("expected each whole disk to be listed only once");
     }
 
     /** A million ranges are refused long before they are sorted, and the sentence stays short. */

@@ -61,11 +61,11 @@ class SandboxFilesTest {
     @CsvSource(delimiter = '|', textBlock = """
                     link              | symbolic link
                     up/secret         | .
-                    ../a-newer/logs   | without '..'
-                    logs/../logs      | without '..'
-                    logs              | it is a folder
+                    ../a-newer/logs   | must not contain '..'
+                    logs/../logs      | must not contain '..'
+                    logs              | is a directory
                     nothing           | no such file
-                    ''                | is a folder
+                    ''                | is a directory
                     """)
     void shouldNotReadWhatIsNoFileOfTheSandbox(String path, String why) {
         // when
@@ -76,7 +76,7 @@ class SandboxFilesTest {
         assertThat(content.size()).isEqualTo(-1);
         assertThat(content.error()).startsWith("Cannot read '%s': ".formatted(path));
         if (path.equals("link")) {
-            assertThat(content.error()).containsAnyOf("symbolic link", "no regular file");
+            assertThat(content.error()).containsAnyOf("symbolic link", "not a regular file");
         } else {
             assertThat(content.error()).contains(why);
         }
@@ -116,7 +116,7 @@ class SandboxFilesTest {
         var content = files.read(AGENT, new ToAgent.ReadFile(1, FRAMEWORK, new TaskId("other"), "stdout", 0, 1));
 
         // then
-        assertThat(content.error()).isEqualTo("Cannot read 'stdout': this agent has no sandbox of task 'other'.");
+        assertThat(content.error()).isEqualTo("Cannot read 'stdout': this agent has no sandbox for task 'other'.");
     }
 
     private ToMaster.FileContent read(String path, long offset, int length) {

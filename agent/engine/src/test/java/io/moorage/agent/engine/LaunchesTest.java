@@ -71,8 +71,7 @@ class LaunchesTest {
         assertThat(told(ordered)).isEqualTo("+LaunchRefused >TASK_DROPPED");
         assertThat(status.reason()).contains(StatusReason.INVALID_OFFERS);
         assertThat(status.message())
-                .isEqualTo("Cannot launch task 'more': it needs 1 cpus, but of this agent's 4 only 0.5 are free."
-                        + " Wait for another offer.");
+                .isEqualTo("Cannot launch task 'more': it needs 1 cpus, but this agent has 4 with only 0.5 free. Wait for another offer.");
     }
 
     @Test
@@ -101,7 +100,7 @@ class LaunchesTest {
         // then
         assertThat(statuses(ordered).get(0).message())
                 .contains(
-                        "it needs ports [31001-31002], but of this agent's [31000-32000] there are taken [31000-31001]");
+                        "it needs ports [31001-31002], but this agent has [31000-32000] with [31000-31001] in use");
     }
 
     @Test
@@ -115,7 +114,7 @@ class LaunchesTest {
         var name = harness.launch(task("b", Resources.NONE.with("gpus", Value.Scalar.of(1))));
 
         // then
-        assertThat(statuses(shape).get(0).message()).contains("counts its cpus in another way");
+        assertThat(statuses(shape).get(0).message()).contains("defines cpus with a different value type");
         assertThat(statuses(name).get(0).message()).contains("it needs 1 gpus, but this agent has none");
     }
 
@@ -129,8 +128,8 @@ class LaunchesTest {
 
         // then
         assertThat(statuses(ordered).get(0).message())
-                .contains("offered under version 0")
-                .contains("at version 1");
+                .contains("changed after the offer was made")
+                .contains("(version 0, now 1)");
     }
 
     @Test
@@ -163,7 +162,7 @@ class LaunchesTest {
 
         // then
         assertThat(told(ordered)).isEqualTo(">TASK_DROPPED(once)");
-        assertThat(statuses(ordered).get(0).message()).contains("maximum of %d tasks".formatted(max));
+        assertThat(statuses(ordered).get(0).message()).contains("task limit (%d)".formatted(max));
         assertThat(harness.engine.image().taskCount()).isEqualTo(max);
     }
 
@@ -189,7 +188,7 @@ class LaunchesTest {
 
         // then
         assertThat(statuses(refused)).isNotEmpty();
-        assertThat(statuses(refused).get(0).message()).contains("bytes that it can list");
+        assertThat(statuses(refused).get(0).message()).contains("would exceed its size limit");
     }
 
     @Test
@@ -212,7 +211,7 @@ class LaunchesTest {
                     exited 7    | false | TASK_FAILED   | EXECUTOR | ''                          | Command exited with status 7
                     signalled 9 | false | TASK_FAILED   | EXECUTOR | ''                          | Command terminated with signal Killed
                     memory 0    | false | TASK_FAILED   | AGENT    | CONTAINER_LIMITATION_MEMORY | Memory limit exceeded: task 't' used more than its 128 MB.
-                    unknown 0   | false | TASK_FAILED   | AGENT    | EXECUTOR_TERMINATED         | Task 't' ended, but nobody saw how: its exit status is unknown.
+                    unknown 0   | false | TASK_FAILED   | AGENT    | EXECUTOR_TERMINATED         | Task 't' terminated, but its exit status is unknown.
                     exited 0    | true  | TASK_KILLED   | EXECUTOR | ''                          | Command exited with status 0
                     signalled 15| true  | TASK_KILLED   | EXECUTOR | ''                          | Command terminated with signal Terminated
                     """)

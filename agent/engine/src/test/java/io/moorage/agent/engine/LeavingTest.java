@@ -109,7 +109,7 @@ class LeavingTest {
             assertThat(status.state()).isEqualTo(TaskState.TASK_DROPPED);
             assertThat(status.reason()).contains(StatusReason.AGENT_DRAINING);
             assertThat(status.message())
-                    .isEqualTo("Cannot launch task 't': the agent drains. Wait for an offer of another.");
+                    .isEqualTo("Cannot launch task 't': the agent is draining. Wait for an offer from another agent.");
         });
 
         // when

@@ -85,7 +85,7 @@ class SessionTest {
         // then
         assertThat(told(ordered)).isEqualTo("note close");
         assertThat(ordered.get(0).toString())
-                .contains("This master leads in term 2, but the agent has already heard one of term 3.");
+                .contains("This master is the leader for term 2, but the agent has already seen a leader for term 3.");
     }
 
     @Test
@@ -129,7 +129,7 @@ class SessionTest {
         assertThat(told(ordered)).isEqualTo("note close");
         assertThat(ordered.get(0).toString())
                 .contains("belongs to cluster 'c-1'")
-                .contains("leads cluster 'c-2'");
+                .contains("this master belongs to cluster 'c-2'");
     }
 
     @Test
@@ -223,6 +223,6 @@ class SessionTest {
         // then
         assertThatThrownBy(() -> fresh.handle(new AgentInput.LinkOpened(1))).hasMessageContaining("Started");
         assertThatThrownBy(() -> running.handle(new AgentInput.Started("boot-1")))
-                .hasMessageContaining("once per life");
+                .hasMessageContaining("more than once");
     }
 }

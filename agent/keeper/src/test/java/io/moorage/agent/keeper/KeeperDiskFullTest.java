@@ -32,7 +32,7 @@ class KeeperDiskFullTest {
             }
             Refusal refusal = RunningKeeper.refusal(answer);
             assertThat(refusal.code()).isEqualTo(RefusalCode.LOG_UNWRITABLE);
-            assertThat(refusal.sentence()).contains("'fill-" + started + "'", "Make room");
+            assertThat(refusal.sentence()).contains("'fill-" + started + "'", "Free up disk space");
             for (int i = 0; i < started; i++) {
                 assertThat(keeper.exitOf("fill-" + i)).isEqualTo(new ExitStatus.Exited(0));
             }
@@ -50,7 +50,7 @@ class KeeperDiskFullTest {
             assertThat(keeper.exitOf("fill-0")).isEqualTo(new ExitStatus.Exited(0));
             assertThat(keeper.exitOf("runs")).isEqualTo(new ExitStatus.Unknown());
             assertThat(keeper.start("after", "false").identity()).isEqualTo(after.identity());
-            assertThat(Files.readString(dir.resolve("keeper.out"))).contains("goes on without its record");
+            assertThat(Files.readString(dir.resolve("keeper.out"))).contains("continuing without this record");
             done(keeper.client.signal(id("after"), Libc.SIGKILL, SignalScope.GROUP));
         }
     }

@@ -78,19 +78,19 @@ class KeeperProtocolTest {
         try (var raw = new RawClient(dir)) {
             // given
             raw.send(MessageCodec.encode(1, new Message.ListAfter(Optional.empty())));
-            assertThat(raw.refusal(1).sentence()).contains("before HELLO");
+            assertThat(raw.refusal(1).sentence()).contains("Send HELLO first");
             raw.send(MessageCodec.encode(2, HELLO));
             assertThat(raw.receive().message()).isInstanceOf(Message.Welcome.class);
 
             // then
             raw.send(new byte[] {1});
-            assertThat(raw.refusal(0).sentence()).contains("1 bytes", "ends too early");
+            assertThat(raw.refusal(0).sentence()).contains("1-byte message", "is truncated");
             raw.send(new byte[] {99, 0, 0, 0, 7});
-            assertThat(raw.refusal(7).sentence()).contains("no message of type 99");
+            assertThat(raw.refusal(7).sentence()).contains("message type 99 is unknown");
             raw.send(new byte[] {5, 0, 0, 0, 8, 0x7f, -1, -1, -1});
-            assertThat(raw.refusal(8).sentence()).contains("a text says it has 2147483647 bytes");
+            assertThat(raw.refusal(8).sentence()).contains("invalid string length 2147483647");
             raw.send(MessageCodec.encode(9, new Message.Count(3)));
-            assertThat(raw.refusal(9).sentence()).contains("only a keeper says it");
+            assertThat(raw.refusal(9).sentence()).contains("only a keeper may send it");
             raw.send(MessageCodec.encode(10, HELLO));
             assertThat(raw.refusal(10).sentence()).contains("HELLO twice");
             var random = new Random(4711);
@@ -113,7 +113,7 @@ class KeeperProtocolTest {
             raw.sendLength(Protocol.FRAME_BYTES_MAX + 1);
 
             // then
-            assertThat(raw.refusal(0).sentence()).contains("a frame has 1 to 524288");
+            assertThat(raw.refusal(0).sentence()).contains("must be between 1 and 524288");
             assertThatThrownBy(raw::receive).isInstanceOf(EOFException.class);
         }
     }
@@ -129,7 +129,7 @@ class KeeperProtocolTest {
         // then
         assertThat(refusal(keeper.client.start(keeper.request("big", many.toArray(String[]::new))))
                         .sentence())
-                .contains("524288 are the most");
+                .contains("(limit 524288)");
     }
 
     @Test
@@ -137,7 +137,7 @@ class KeeperProtocolTest {
         // then
         assertThatThrownBy(() -> connect(new Message.Hello(Protocol.VERSION + 1, Protocol.VERSION + 2)))
                 .isInstanceOf(KeeperUnavailableException.class)
-                .hasMessageContaining("speaks keeper protocol 2 to 3, this keeper 1 to 1")
+                .hasMessageContaining("the agent supports versions 2 to 3, and this keeper supports 1 to 1")
                 .hasMessageContaining("drain the agent");
         assertThatThrownBy(() -> connect(new Message.Hello(0, 0)))
                 .isInstanceOf(KeeperUnavailableException.class)
@@ -162,7 +162,7 @@ class KeeperProtocolTest {
         // then
         assertThatThrownBy(() -> connect(HELLO))
                 .isInstanceOf(KeeperUnavailableException.class)
-                .hasMessageContaining("4 clients are, the most");
+                .hasMessageContaining("too many clients (limit 4)");
         clients.forEach(KeeperClient::close);
     }
 

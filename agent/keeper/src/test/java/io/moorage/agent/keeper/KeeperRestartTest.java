@@ -171,7 +171,7 @@ class KeeperRestartTest {
 
             // then
             assertThat(keeper.exitOf("before")).isEqualTo(new ExitStatus.Exited(2));
-            assertThat(Files.readString(dir.resolve("keeper.out"))).contains("3 damaged lines");
+            assertThat(Files.readString(dir.resolve("keeper.out"))).contains("corrupt log lines skipped: 3)");
             keeper.shell("after", "exit 3");
             assertThat(keeper.exitOf("after")).isEqualTo(new ExitStatus.Exited(3));
         }
@@ -187,7 +187,7 @@ class KeeperRestartTest {
 
         // then
         assertThat(process.onExit().get(20, TimeUnit.SECONDS)).isEqualTo(new ExitStatus.Exited(3));
-        assertThat(Files.readString(dir.resolve("keeper.out"))).contains("its version is 2, this keeper reads up to 1");
+        assertThat(Files.readString(dir.resolve("keeper.out"))).contains("its version is 2, but this keeper supports versions up to 1");
     }
 
     @Test
@@ -199,7 +199,7 @@ class KeeperRestartTest {
             // then
             assertThat(second.onExit().get(20, TimeUnit.SECONDS)).isEqualTo(new ExitStatus.Exited(3));
             assertThat(Files.readString(dir.resolve("keeper.out")))
-                    .contains("process " + keeper.process.pid() + " is. Connect to it");
+                    .contains("(process " + keeper.process.pid() + ") is already running there. Connect to it");
             assertThat(Files.readString(dir.resolve("keeper.pid")).trim())
                     .isEqualTo(String.valueOf(keeper.process.pid()));
             keeper.shell("still", "exit 1");

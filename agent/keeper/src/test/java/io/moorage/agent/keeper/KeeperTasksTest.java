@@ -346,7 +346,7 @@ class KeeperTasksTest {
                 .contains("'/no/such/program' cannot be executed", "No such file or directory");
         assertThat(refusal(keeper.client.start(keeper.request("bad", "/tmp"))).sentence())
                 .contains("Permission denied");
-        assertThat(refusal(keeper.client.start(nowhere)).sentence()).contains("absent' cannot be entered");
+        assertThat(refusal(keeper.client.start(nowhere)).sentence()).contains("absent' is not accessible");
         assertThat(refusal(keeper.client.start(unwritable)).sentence()).contains("absent/out' cannot be written");
         assertThat(done(keeper.client.start(good)).running()).isTrue();
         assertThat(keeper.exitOf("bad")).isEqualTo(new ExitStatus.Exited(0));

@@ -64,7 +64,7 @@ class MessageCodecTest {
         }
         assertThatThrownBy(() -> MessageCodec.decode(Arrays.copyOf(frame, frame.length + 1)))
                 .isInstanceOf(BadFrameException.class)
-                .hasMessageContaining("1 bytes are left over");
+                .hasMessageContaining("1 byte is left over");
     }
 
     /** Whatever the bytes, decoding gives a message or a bad frame, and nothing else. */
@@ -83,7 +83,7 @@ class MessageCodecTest {
                         .as("seed %d, frame %d", seed, i)
                         .isNotNull();
             } catch (BadFrameException e) {
-                assertThat(e.sentence()).startsWith("Cannot read this message");
+                assertThat(e.sentence()).startsWith("Cannot decode a");
             }
         }
     }
@@ -95,8 +95,8 @@ class MessageCodecTest {
         var text = new FrameWriter(5, 1).text("x".repeat(KeeperTaskId.BYTES_MAX + 1));
 
         // then
-        assertThatThrownBy(() -> MessageCodec.decode(list.bytes())).hasMessageContaining("4097 entries; 4096 are");
-        assertThatThrownBy(() -> MessageCodec.decode(text.bytes())).hasMessageContaining("513 bytes; 512 are");
+        assertThatThrownBy(() -> MessageCodec.decode(list.bytes())).hasMessageContaining("list size 4097 (limit 4096)");
+        assertThatThrownBy(() -> MessageCodec.decode(text.bytes())).hasMessageContaining("string length 513 (limit 512)");
     }
 
     @Test
@@ -105,7 +105,7 @@ class MessageCodecTest {
         var entries = new ArrayList<>(List.of("/bin/true"));
 
         // then
-        assertThatThrownBy(() -> request(List.of(), Map.of())).hasMessageContaining("argv has 1 to");
+        assertThatThrownBy(() -> request(List.of(), Map.of())).hasMessageContaining("argv must have 1 to");
         assertThatThrownBy(() -> request(List.of("a\0b"), Map.of())).hasMessageContaining("NUL");
         assertThatThrownBy(() -> request(entries, Map.of("A=B", ""))).hasMessageContaining("'='");
         assertThatThrownBy(() -> request(entries, Map.of("A", "\0"))).hasMessageContaining("NUL");

@@ -70,54 +70,54 @@ class JobReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            'array':10000000               | /array It is 10000000, but must be a whole number from 1 to 200000
-            'array':'0-9999999'            | /array It has 10000000 tasks, at most 200000 are allowed. Split it into several jobs.
-            'array':'0-99999999999'        | /array It is "0-99999999999", but must be a count such as 100, or a range
-            'array':'9-1'                  | /array It is "9-1", but must be
-            'array':'0-9:0'                | /array It is "0-9:0", but must be
-            'array':'0-9%2'                | /array It is "0-9%2", but must be
-            'array':0                      | /array It is 0, but must be
-            'array':2.5                    | /array It is 2.5, but must be
-            'array':1e999                  | /array It is
-            'array':null                   | /array It is null, but must be
-            'id':'a/b'                     | /id Job id 'a/b' is not legal
-            'id':'läuft'                   | /id Job id 'läuft' is not legal
-            'id':''                        | /id Job id '' is not legal
-            'id':'..'                      | /id Job id '..' is not legal
-            'id':7                         | /id It must be a text.
-            'command':' '                  | /command It must not be empty.
-            'command':'a\\u0000b'           | /command It has a NUL character
-            'tasks':['a']                  | /command 'tasks' has a command each; leave this out
-            'concurrency':0                | /concurrency It is 0, but must be a whole number from 1 to 5000
-            'concurrency':5001             | /concurrency It is 5001
-            'concurrency':'many'           | /concurrency It is "many"
-            'cpus':'NaN'                   | /cpus It is "NaN", but must be a number from 0.001 to 1000000
-            'cpus':0                       | /cpus It is 0
-            'cpus':-1                      | /cpus It is -1
-            'mem':1e300                    | /mem It is
-            'disk':-0.5                    | /disk It is -0.5
-            'timeoutSeconds':0             | /timeoutSeconds It is 0
-            'timeoutSeconds':0.000000001   | /timeoutSeconds It is
-            'retry':{}                     | /retry/attempts Say how often a task is tried in all, from 1 to 100.
-            'retry':{'exitCodes':[1]}      | /retry/attempts Say how often a task is tried in all
-            'retry':{'attempts':-1}        | /retry/attempts It is -1, but must be a whole number from 1 to 100
-            'retry':{'attempts':1000000000}| /retry/attempts It is 1000000000
-            'retry':{'attempts':2,'exitCodes':[0]}  | /retry/exitCodes 0 is no exit code of a failure
-            'retry':{'attempts':2,'exitCodes':[]}   | /retry/exitCodes It names no code.
-            'retry':{'attempts':2,'delay':1}        | /retry/delay The field is unknown; known here are [attempts, exitCodes]
-            'retry':5                      | /retry It must be an object.
-            'after':['a b']                | /after 'a b' is no other job's id.
-            'after':'a'                    | /after It must be a list.
-            'forgetAfterSeconds':0         | /forgetAfterSeconds It is 0
+            'array':10000000               | /array Invalid value 10000000: must be an integer from 1 to 200000
+            'array':'0-9999999'            | /array Too many tasks: 10000000 (limit 200000). Split the work into several jobs.
+            'array':'0-99999999999'        | /array The value is "0-99999999999", but must be a count such as 100, or a range
+            'array':'9-1'                  | /array The value is "9-1", but must be
+            'array':'0-9:0'                | /array The value is "0-9:0", but must be
+            'array':'0-9%2'                | /array The value is "0-9%2", but must be
+            'array':0                      | /array Invalid value 0: must be
+            'array':2.5                    | /array Invalid value 2.5: must be
+            'array':1e999                  | /array Invalid value
+            'array':null                   | /array The value is null, but must be
+            'id':'a/b'                     | /id Invalid job ID 'a/b'
+            'id':'läuft'                   | /id Invalid job ID 'läuft'
+            'id':''                        | /id Invalid job ID ''
+            'id':'..'                      | /id Invalid job ID '..'
+            'id':7                         | /id Must be a string.
+            'command':' '                  | /command Must not be empty.
+            'command':'a\\u0000b'           | /command Must not contain a NUL character
+            'tasks':['a']                  | /command Cannot be combined with 'tasks'
+            'concurrency':0                | /concurrency Invalid value 0: must be an integer from 1 to 5000
+            'concurrency':5001             | /concurrency Invalid value 5001
+            'concurrency':'many'           | /concurrency Invalid value "many"
+            'cpus':'NaN'                   | /cpus Invalid value "NaN": must be a number from 0.001 to 1000000
+            'cpus':0                       | /cpus Invalid value 0
+            'cpus':-1                      | /cpus Invalid value -1
+            'mem':1e300                    | /mem Invalid value
+            'disk':-0.5                    | /disk Invalid value -0.5
+            'timeoutSeconds':0             | /timeoutSeconds Invalid value 0
+            'timeoutSeconds':0.000000001   | /timeoutSeconds Invalid value
+            'retry':{}                     | /retry/attempts Specify the total number of attempts per task, from 1 to 100.
+            'retry':{'exitCodes':[1]}      | /retry/attempts Specify the total number of attempts per task
+            'retry':{'attempts':-1}        | /retry/attempts Invalid value -1: must be an integer from 1 to 100
+            'retry':{'attempts':1000000000}| /retry/attempts Invalid value 1000000000
+            'retry':{'attempts':2,'exitCodes':[0]}  | /retry/exitCodes Invalid failure exit code 0
+            'retry':{'attempts':2,'exitCodes':[]}   | /retry/exitCodes Must list at least one exit code.
+            'retry':{'attempts':2,'delay':1}        | /retry/delay Unknown field. Valid fields: [attempts, exitCodes]
+            'retry':5                      | /retry Must be an object.
+            'after':['a b']                | /after 'a b' must be the ID of another job.
+            'after':'a'                    | /after Must be a list.
+            'forgetAfterSeconds':0         | /forgetAfterSeconds Invalid value 0
             'env':{'A=B':'x'}              | /env The name 'A=B' must have
-            'env':{'A':1}                  | /env/A It must be a text.
-            'concurency':3                 | /concurency The field is unknown; known here are
-            'constraints':[['a','UNIQUE']] | /constraints ["a","UNIQUE"] is none
-            'constraints':'a'              | /constraints It must be a list.
+            'env':{'A':1}                  | /env/A Must be a string.
+            'concurency':3                 | /concurency Unknown field. Valid fields:
+            'constraints':[['a','UNIQUE']] | /constraints Invalid constraint ["a","UNIQUE"]
+            'constraints':'a'              | /constraints Must be a list.
             'container':{}                 | /container/docker A container needs an image
-            'container':{'docker':{'image':''}}     | /container/docker/image It must not be empty.
-            'container':{'docker':{'image':'i','pullConfig':{}}} | /container/docker/pullConfig The field is unknown
-            'container':{'docker':{'image':'i'},'volumes':[{'containerPath':'/c'}]} | /container/volumes/0/hostPath It must not be empty.
+            'container':{'docker':{'image':''}}     | /container/docker/image Must not be empty.
+            'container':{'docker':{'image':'i','pullConfig':{}}} | /container/docker/pullConfig Unknown field
+            'container':{'docker':{'image':'i'},'volumes':[{'containerPath':'/c'}]} | /container/volumes/0/hostPath Must not be empty.
             """)
     void shouldRefuseWithAPathAndASentence(String field, String expected) {
         // given
@@ -131,10 +131,10 @@ class JobReaderTest {
 
     @Test
     void shouldRefuseWhatIsNoJob() {
-        assertThat(refusal("[]")).contains("A job is a JSON object");
-        assertThat(refusal("{}")).contains("/id", "/command It must not be empty.", "/array It is absent");
-        assertThat(refusal("{'id':'a','tasks':[]}")).contains("/tasks It must be a list of 1 to 10000 commands");
-        assertThat(refusal("{'id':'a','tasks':['x','']}")).contains("/tasks It must be a list");
+        assertThat(refusal("[]")).contains("The job definition must be a JSON object");
+        assertThat(refusal("{}")).contains("/id", "/command Must not be empty.", "/array It is absent");
+        assertThat(refusal("{'id':'a','tasks':[]}")).contains("/tasks Must be a list of 1 to 10000 commands");
+        assertThat(refusal("{'id':'a','tasks':['x','']}")).contains("/tasks Must be a list");
         assertThat(refusal("{'id':'a','tasks':[" + "'x',".repeat(10_000) + "'x']}"))
                 .contains("/tasks It has 10001 entries, at most 10000 are allowed.");
     }

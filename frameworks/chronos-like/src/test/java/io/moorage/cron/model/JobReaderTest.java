@@ -83,13 +83,13 @@ class JobReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a/b", "/a", "ünïcode", "a b", "a:b", "..", "日本"})
     void shouldRefuseNamesThatChronosRefused(String name) {
-        assertThat(refusal("{'name':'%s','command':'true'}".formatted(name))).contains("is no job name");
+        assertThat(refusal("{'name':'%s','command':'true'}".formatted(name))).contains("Invalid job name");
     }
 
     @Test
     void shouldRefuseALongName() {
         assertThat(refusal("{'name':'%s','command':'true'}".formatted("n".repeat(161))))
-                .contains("is no job name");
+                .contains("Invalid job name");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -99,28 +99,28 @@ class JobReaderTest {
                 "'cpus':-1 | Field 'cpus' must be a number from 0 to 1000000, but is -1.",
                 "'cpus':'much' | Field 'cpus' must be a number",
                 "'cpus':'NaN' | Field 'cpus' must be a number",
-                "'retries':1.5 | Field 'retries' must be a whole number",
+                "'retries':1.5 | Field 'retries' must be an integer",
                 "'retries':1001 | Field 'retries' must be a number from 0 to 1000",
                 "'shell':'perhaps' | Field 'shell' must be true or false",
                 "'command':'' | Field 'command' must not be empty",
-                "'command':{} | Field 'command' must be a text",
-                "'command':'http://x/y' | commands are not fetched yet",
-                "'uris':['http://x/y'],'fetch':[{'uri':'http://x/z'}] | Fields 'fetch' and 'uris' say different things",
+                "'command':{} | Field 'command' must be a string",
+                "'command':'http://x/y' | fetching commands is not supported yet",
+                "'uris':['http://x/y'],'fetch':[{'uri':'http://x/z'}] | Fields 'fetch' and 'uris' conflict",
                 "'fetch':[{}] | has no 'uri'",
-                "'executor':'x' | Field 'executor' is known",
-                "'runAsUser':'alice' | Field 'runAsUser' is known",
+                "'executor':'x' | Field 'executor' is not supported",
+                "'runAsUser':'alice' | Field 'runAsUser' is not supported",
                 "'constraints':[['a','NEAR','b']] | [EQUALS, LIKE, UNLIKE]",
-                "'constraints':[['a','LIKE','(']] | is not of the form",
-                "'constraints':['a'] | is not of the form",
+                "'constraints':[['a','LIKE','(']] | Invalid constraint",
+                "'constraints':['a'] | Invalid constraint",
                 "'epsilon':'soon' | Field 'epsilon' is 'soon'",
                 "'epsilon':'-PT1S' | Field 'epsilon' is '-PT1S'",
-                "'scheduleTimeZone':'Mars/Olympus' | 'Mars/Olympus' is no time zone",
+                "'scheduleTimeZone':'Mars/Olympus' | Unknown time zone 'Mars/Olympus'",
                 "'schedule':'R/2026-01-01T00:00:00Z/PT0.000000001S' | shorter than PT1S",
-                "'environmentVariables':[{'name':'A=B'}] | has no equals sign",
+                "'environmentVariables':[{'name':'A=B'}] | must not be empty or contain an equals sign",
                 "'environmentVariables':['A'] | must be a list of objects",
                 "'container':{} | A container needs an image",
                 "'container':{'image':'x','network':'USER'} | must be HOST or BRIDGE",
-                "'container':{'image':'x','networkInfos':[{}]} | Field 'networkInfos' is known",
+                "'container':{'image':'x','networkInfos':[{}]} | Field 'networkInfos' is not supported",
                 "'container':{'image':'x','volumes':[{'containerPath':'/c'}]} | A volume needs",
                 "'container':'x' | must be an object",
             })
@@ -132,9 +132,9 @@ class JobReaderTest {
     @Test
     void shouldRefuseADefinitionBeyondItsBounds() {
         assertThat(refusal("{'name':'a','command':'%s'}".formatted("x".repeat(70_000))))
-                .contains("has 70000 characters");
+                .contains("is too long: 70000 characters");
         assertThat(refusal("{'name':'a','command':'true','unknown':'%s'}".formatted("x".repeat(300_000))))
-                .contains("Move what is large into files");
+                .contains("Move large content into files");
     }
 
     @Test

@@ -86,8 +86,8 @@ class ScheduleReaderTest {
 
     @Test
     void shouldRefuseUnknownZonesAndEndlessTexts() {
-        assertThat(refusal("R//P1D", "Europe/Atlantis")).startsWith("'Europe/Atlantis' is no time zone");
-        assertThat(refusal("R" + "1".repeat(300) + "//P1D", "")).startsWith("The schedule has 306 characters");
+        assertThat(refusal("R//P1D", "Europe/Atlantis")).startsWith("Unknown time zone 'Europe/Atlantis'");
+        assertThat(refusal("R" + "1".repeat(300) + "//P1D", "")).startsWith("The schedule is too long: 306 characters");
     }
 
     @Test

@@ -173,6 +173,6 @@ class CallerGateTest {
         assertThat(questions).hasValue(2);
         var away = get("/state", "Bearer away");
         assertThat(away.statusCode()).isEqualTo(503);
-        assertThat(away.body()).contains("asks its master who you are");
+        assertThat(away.body()).contains("the agent cannot reach a master");
     }
 }

@@ -38,7 +38,7 @@ class JournalKillTest {
             long term = recovery.image().epoch().map(Epoch::term).orElse(0L);
             assertThat(term).isGreaterThanOrEqualTo(told);
             assertThat(recovery.image().bootId()).contains("boot-" + term);
-            assertThat(recovery.reports()).allMatch(report -> report.startsWith("The last "));
+            assertThat(recovery.reports()).allMatch(report -> report.startsWith("Found an incomplete "));
             told = term;
         }
     }

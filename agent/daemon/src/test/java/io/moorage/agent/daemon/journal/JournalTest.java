@@ -140,8 +140,8 @@ class JournalTest {
 
         // then
         assertThat(reports).hasSize(3);
-        assertThat(reports.get(0)).contains("are no record: they are kept in");
-        assertThat(reports.get(1)).contains("The last").contains("no whole record");
+        assertThat(reports.get(0)).contains("are corrupt: a copy was saved to");
+        assertThat(reports.get(1)).contains("Found an incomplete").contains("record at the end of");
         assertThat(reports.get(2)).contains("Records 1 to 1 are missing");
         var kept = List.of(RECORDS.get(1), RECORDS.get(2), RECORDS.get(3), RECORDS.get(5));
         assertThat(recovery).isEqualTo(new Recovery(image(kept), 5, List.of()));
@@ -177,7 +177,7 @@ class JournalTest {
         // then
         assertThatThrownBy(() -> Journal.open(directory, salts))
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("has a record of version 4, but this agent knows versions up to 3");
+                .hasMessageContaining("contains a record of version 4, but this agent supports versions up to 3");
     }
 
     @Test

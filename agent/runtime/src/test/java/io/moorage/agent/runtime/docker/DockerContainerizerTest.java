@@ -120,7 +120,7 @@ class DockerContainerizerTest extends ContainerizerContract {
         assertThat(events.exited(ours.containerId()).exit()).isEqualTo(new ExitStatus.Signalled(9));
         assertThat(events.exited(operators.containerId()).exit()).isEqualTo(new ExitStatus.Signalled(9));
         assertThat(events.exited(past.containerId()).exit()).isEqualTo(new ExitStatus.Exited(137));
-        assertThat(events.exited(past.containerId()).message()).contains("signal 9 past the Docker engine");
+        assertThat(events.exited(past.containerId()).message()).contains("signal 9 from outside Docker");
     }
 
     @Test
@@ -244,9 +244,9 @@ class DockerContainerizerTest extends ContainerizerContract {
                 "parameter 'volume'", container(Network.NONE, List.of(new Parameter("volume", "/:/host"))),
                 "'moorage.'", container(Network.NONE, List.of(new Parameter("label", "moorage.agent=other"))),
                 "host port 1", withPort(Network.BRIDGE, 1),
-                "only the network BRIDGE", withPort(Network.HOST, 31_000),
-                "not on this host", withVolume(new Volume("/no/such/folder", "/data", true)),
-                "out of its sandbox", withVolume(new Volume("../../etc", "/data", false)));
+                "require network BRIDGE", withPort(Network.HOST, 31_000),
+                "does not exist on this host", withVolume(new Volume("/no/such/folder", "/data", true)),
+                "outside the sandbox", withVolume(new Volume("../../etc", "/data", false)));
 
         asked.forEach((reason, refused) -> {
             // when

@@ -151,7 +151,7 @@ class EngineOutageTest {
         containerizer.launch(late);
 
         // then
-        assertThat(events.failed(late.containerId()).sentence()).contains("does not answer");
+        assertThat(events.failed(late.containerId()).sentence()).contains("is not responding");
         assertThat(events.progressOf(late.containerId())).anyMatch(message -> message.startsWith("Waiting"));
         assertThat(events.of(ending.containerId())).hasSize(1);
 
@@ -206,7 +206,7 @@ class EngineOutageTest {
         assertThat(probe)
                 .isInstanceOfSatisfying(
                         DockerEngine.Probe.Absent.class,
-                        absent -> assertThat(absent.sentence()).startsWith("No Docker engine answers"));
+                        absent -> assertThat(absent.sentence()).startsWith("Cannot reach a Docker engine"));
     }
 
     @Test

@@ -79,7 +79,7 @@ class LogFilesTest {
         Files.createSymbolicLink(sandbox.resolve("stdout"), other);
 
         // when, then
-        assertThatThrownBy(this::open).isInstanceOf(IOException.class).hasMessageContaining("no file");
+        assertThatThrownBy(this::open).isInstanceOf(IOException.class).hasMessageContaining("not a regular file");
     }
 
     @Test

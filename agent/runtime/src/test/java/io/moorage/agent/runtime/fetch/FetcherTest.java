@@ -157,7 +157,7 @@ class FetcherTest {
                 .hasMessageContaining("Permission denied");
         var through = new FetchUri(address("/run.sh"), false, false, Optional.of("link/secret.txt"));
         assertThatThrownBy(() -> fetcher.fetch(sandbox, List.of(through), nobody))
-                .hasMessageContaining("cannot be put into the sandbox");
+                .hasMessageContaining("cannot write the file to the sandbox");
         assertThat(secret).hasContent("secret");
     }
 
@@ -166,12 +166,12 @@ class FetcherTest {
             delimiter = '|',
             value = {
                 "HTTP/none              | none    | status 404",
-                "HTTP/trap              | x       | no server may name",
-                "HTTP/run.sh            | ../../x | no name in the sandbox",
+                "HTTP/trap | x | redirects to scheme",
+                "HTTP/run.sh | ../../x | no valid output file name",
                 "/no/such/file          | x       | no such file on this host",
-                "hdfs://host/x          | x       | nothing that is fetched here",
-                "relative/x             | x       | nothing that is fetched here",
-                "HTTP/run.sh?secret=1   | x.tgz   | cannot be unpacked"
+                "hdfs://host/x | x | is not supported",
+                "relative/x | x | is not supported",
+                "HTTP/run.sh?secret=1 | x.tgz | cannot extract the archive"
             })
     void shouldSayWhatCannotBeHad(String uri, String output, String why) {
         var whole = uri.replace("HTTP", address(""));

@@ -82,7 +82,7 @@ class FetchingContainerizerTest {
                         failed -> assertThat(failed.sentence())
                                 .contains(
                                         "container 'c'",
-                                        "'/no/such/file' cannot be fetched",
+                                        "failed to fetch '/no/such/file'",
                                         "no such file on this host"));
     }
 

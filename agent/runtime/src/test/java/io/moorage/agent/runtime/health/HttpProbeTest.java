@@ -108,11 +108,11 @@ class HttpProbeTest {
         var result = probe("/", TIMEOUT);
 
         // then
-        assertThat(result).asString().contains("more than 16384 bytes");
+        assertThat(result).asString().contains("exceed 16384 bytes");
     }
 
     @ParameterizedTest
-    @CsvSource({"SSH-2.0-OpenSSH, not HTTP/1", "'', connection ended"})
+    @CsvSource({"SSH-2.0-OpenSSH, not HTTP/1", "'', connection closed"})
     void shouldFailWhenAnswerIsNoHttp(String answer, String why) {
         // given
         answer(answer.isEmpty() ? "" : answer + "\r\n\r\n");

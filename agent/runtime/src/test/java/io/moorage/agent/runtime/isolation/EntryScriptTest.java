@@ -53,7 +53,7 @@ class EntryScriptTest {
         var lines = run(List.of(directory.resolve("absent/cgroup.procs")), Map.of(), "/bin/echo", "ran");
 
         // then
-        assertThat(lines).noneMatch("ran"::equals).anyMatch(line -> line.contains("cannot enter its cgroup"));
+        assertThat(lines).noneMatch("ran"::equals).anyMatch(line -> line.contains("failed to join cgroup"));
     }
 
     private List<String> run(List<Path> entrances, Map<String, String> environment, String... program)

@@ -408,7 +408,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
         containerizer.launch(tooMany);
 
         // then
-        assertThat(events.failed(tooMany.containerId()).sentence()).contains("4000 containers are here, the most");
+        assertThat(events.failed(tooMany.containerId()).sentence()).contains("reached its container limit (4000)");
     }
 
     @Test
