@@ -51,7 +51,7 @@ class BenchVerbTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("Usage: moor bench wire");
         assertThat(wrong).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("'moor bench wire' was called wrongly.", "'moor bench wire --help' says how.");
+                .contains("Invalid arguments for 'moor bench wire'.", "Run 'moor bench wire --help' for usage.");
     }
 
     @Test

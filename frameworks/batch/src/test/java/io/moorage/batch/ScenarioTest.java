@@ -516,7 +516,7 @@ class ScenarioTest {
         // then
         assertThat(host.get("/big").get("why").toString())
                 .contains("1 task is waiting for an offer with enough resources.")
-                .contains("agent 'a1' offers 2 cpus, 3.5 are needed");
+                .contains("agent 'a1' offers 2 cpus, but the task needs 3.5");
         assertThat(host.on(east)).hasSize(1);
         assertThat(host.get("/east").get("why").toString())
                 .contains("agent 'a1' (a1.host) does not meet constraint 'zone IS east': it has 'west'");
@@ -591,7 +591,7 @@ class ScenarioTest {
         host.world().committed().put("job:x", Blob.utf8("{\"v\":2}"));
         // when, then
         org.assertj.core.api.Assertions.assertThatThrownBy(host.world()::restart)
-                .hasMessageContaining("Record 'job:x' has version 2, this plugin reads up to 1.");
+                .hasMessageContaining("Record 'job:x' has version 2, but this plugin reads up to version 1.");
         // given
         host.world().committed().remove("job:x");
         host.world().committed().put("chunk:x/0", Blob.of(new byte[] {2}));

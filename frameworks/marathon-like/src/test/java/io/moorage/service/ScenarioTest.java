@@ -167,7 +167,7 @@ class ScenarioTest {
         // then
         assertThat(ids("/web")).isEqualTo(before);
         assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString())
-                .contains("the machine of agent 'a1' is maintained");
+                .contains("agent 'a1' is scheduled for maintenance");
         // when
         host.cancelMaintenance(a1);
         host.settle(10);
@@ -244,7 +244,7 @@ class ScenarioTest {
         // then
         var explained =
                 host.get("/v2/apps/big?embed=moorage.explain").get("app").get("moorage.explain");
-        assertThat(explained.get("sentences").toString()).contains("agent 'a1' offers 2 cpus, 3.5 are needed");
+        assertThat(explained.get("sentences").toString()).contains("agent 'a1' offers 2 cpus, but the task needs 3.5");
         assertThat(explained.at("/agents/0/reason").asText()).isEqualTo("InsufficientCpus");
         var summary = host.get("/v2/queue").at("/queue/0/processedOffersSummary");
         assertThat(summary.get("unusedOffersCount").asInt()).isEqualTo(1);
@@ -269,7 +269,7 @@ class ScenarioTest {
                 host.get("/v2/apps/loop?embed=moorage.explain").get("app").get("moorage.explain");
         assertThat(explained.get("sentences").toString())
                 .contains("was killed by signal 9: Command ended.")
-                .contains("The next try is in 60.0 s");
+                .contains("The next attempt is in 60.0 s");
         assertThat(explained.at("/lastExits/0/exit/signal").asInt()).isEqualTo(9);
         assertThat(explained.has("nextTryAt")).isTrue();
     }
@@ -725,6 +725,6 @@ class ScenarioTest {
         host.committed().put("app:/web", Blob.utf8("{\"v\":2}"));
         // when, then
         org.assertj.core.api.Assertions.assertThatThrownBy(host::restart)
-                .hasMessageContaining("Record 'app:/web' has version 2, this plugin reads up to 1.");
+                .hasMessageContaining("Record 'app:/web' has version 2, but this plugin reads up to version 1.");
     }
 }

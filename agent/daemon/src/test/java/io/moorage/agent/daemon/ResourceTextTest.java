@@ -84,16 +84,16 @@ class ResourceTextTest {
     void shouldSayWhichPartIsWrong(String text, String expected) {
         assertThatThrownBy(() -> ResourceText.resources(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Cannot read the resource")
+                .hasMessageMatching("(?s)Cannot (parse|read the) resource '.*")
                 .hasMessageContaining(expected);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    cpus:4;cpus(web):[1-2]          | two shapes
-                    gpus:1.5                        | gpus are whole ones
-                    cpus(a b):1                     | Role 'a b' is not legal
-                    [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"disk":{"source":{"type":"RAW"}}}] | only an amount of 'disk'
+                    cpus:4;cpus(web):[1-2]          | two value types
+                    gpus:1.5                        | gpus must be a whole number
+                    cpus(a b):1                     | Role 'a b' is invalid
+                    [{"name":"cpus","type":"SCALAR","scalar":{"value":1},"disk":{"source":{"type":"RAW"}}}] | only a scalar 'disk' resource
                     """)
     void shouldSayWhatCannotBe(String text, String expected) {
         assertThatThrownBy(() -> ResourceText.resources(text))
