@@ -29,7 +29,8 @@ record Apps(MasterClient master) {
     }
 
     void create(ObjectNode app) {
-        master.post("/v2/apps", Optional.of(app)).orFail("Cannot create a benchmark app.", "Run the benchmark with a smaller load.");
+        master.post("/v2/apps", Optional.of(app))
+                .orFail("Cannot create a benchmark app.", "Run the benchmark with a smaller load.");
     }
 
     void delete(int number) {

@@ -44,8 +44,7 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new ParameterException(
-                spec.commandLine(), "Specify a benchmark: " + String.join(", ", names(spec)));
+        throw new ParameterException(spec.commandLine(), "Specify a benchmark: " + String.join(", ", names(spec)));
     }
 
     private static Iterable<String> names(CommandSpec spec) {
@@ -54,13 +53,18 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(description = "Measure how long it takes to launch a task and to replace a killed task.")
     int launch(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "200", description = "number of launches (default: 200)")
+            @Option(
+                            names = "--count",
+                            paramLabel = "N",
+                            defaultValue = "200",
+                            description = "number of launches (default: 200)")
                     int count,
             @Option(
                             names = "--runtime",
                             paramLabel = "RUNTIME",
                             defaultValue = "process",
-                            description = "process, docker (alternates with 'docker run' for comparison), or auto (both)")
+                            description =
+                                    "process, docker (alternates with 'docker run' for comparison), or auto (both)")
                     RuntimeChoice runtime,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
@@ -104,9 +108,17 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(description = "Measure the steady-state memory and CPU overhead of running tasks.")
     int steady(
-            @Option(names = "--tasks", paramLabel = "N", defaultValue = "300", description = "number of tasks (default: 300)")
+            @Option(
+                            names = "--tasks",
+                            paramLabel = "N",
+                            defaultValue = "300",
+                            description = "number of tasks (default: 300)")
                     int tasks,
-            @Option(names = "--seconds", paramLabel = "N", defaultValue = "60", description = "measurement time in seconds (default: 60)")
+            @Option(
+                            names = "--seconds",
+                            paramLabel = "N",
+                            defaultValue = "60",
+                            description = "measurement time in seconds (default: 60)")
                     int seconds,
             @Option(
                             names = "--check-every",
@@ -134,7 +146,11 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(description = "Measure how long a state change takes to reach the event stream and GET responses.")
     int lag(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "200", description = "number of kills (default: 200)")
+            @Option(
+                            names = "--count",
+                            paramLabel = "N",
+                            defaultValue = "200",
+                            description = "number of kills (default: 200)")
                     int count,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
@@ -152,7 +168,9 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Measure plugin install time, request latency, idle overhead and the impact of a misbehaving plugin.")
+    @Command(
+            description =
+                    "Measure plugin install time, request latency, idle overhead and the impact of a misbehaving plugin.")
     int plugins(
             @Option(
                             names = "--count",
@@ -182,7 +200,11 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(description = "Measure simulations per second on one thread.")
     int simulate(
-            @Option(names = "--seeds", paramLabel = "N", defaultValue = "200", description = "number of simulations (default: 200)")
+            @Option(
+                            names = "--seeds",
+                            paramLabel = "N",
+                            defaultValue = "200",
+                            description = "number of simulations (default: 200)")
                     int seeds) {
         var report = new Report(surroundings, "simulate");
         new SimulateBenchmark(report).measure(seeds);
@@ -194,7 +216,11 @@ public final class BenchVerb implements Callable<Integer> {
             description =
                     "Compare cron with Quartz: latency of jobs due in the same second on simulated agents, and memory per schedule.")
     int cron(
-            @Option(names = "--jobs", paramLabel = "N", defaultValue = "20000", description = "number of jobs due at once (default: 20000)")
+            @Option(
+                            names = "--jobs",
+                            paramLabel = "N",
+                            defaultValue = "20000",
+                            description = "number of jobs due at once (default: 20000)")
                     int jobs,
             @Option(
                             names = "--rounds",
@@ -202,7 +228,11 @@ public final class BenchVerb implements Callable<Integer> {
                             defaultValue = "3",
                             description = "number of one-minute rounds after the first (default: 3)")
                     int rounds,
-            @Option(names = "--agents", paramLabel = "N", defaultValue = "40", description = "number of simulated agents (default: 40)")
+            @Option(
+                            names = "--agents",
+                            paramLabel = "N",
+                            defaultValue = "40",
+                            description = "number of simulated agents (default: 40)")
                     int agents,
             @Option(
                             names = "--schedules",
@@ -213,7 +243,8 @@ public final class BenchVerb implements Callable<Integer> {
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws Exception {
         if (Stream.of(jobs, rounds, agents, schedules).anyMatch(number -> number < 1)) {
-            throw new ParameterException(spec.commandLine(), "All numeric options of 'moor bench cron' must be at least 1.");
+            throw new ParameterException(
+                    spec.commandLine(), "All numeric options of 'moor bench cron' must be at least 1.");
         }
         var report = new Report(surroundings, "cron");
         report.put("jobs", jobs);
@@ -233,16 +264,29 @@ public final class BenchVerb implements Callable<Integer> {
             description =
                     "Measure the Mesos HTTP API: task launches on simulated agents, calls on one connection, and CPU per message.")
     int wire(
-            @Option(names = "--tasks", paramLabel = "N", defaultValue = "10000", description = "tasks per round (default: 10000)")
+            @Option(
+                            names = "--tasks",
+                            paramLabel = "N",
+                            defaultValue = "10000",
+                            description = "tasks per round (default: 10000)")
                     int tasks,
-            @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "number of rounds after warm-up (default: 5)")
+            @Option(
+                            names = "--rounds",
+                            paramLabel = "N",
+                            defaultValue = "5",
+                            description = "number of rounds after warm-up (default: 5)")
                     int rounds,
-            @Option(names = "--agents", paramLabel = "N", defaultValue = "40", description = "number of simulated agents (default: 40)")
+            @Option(
+                            names = "--agents",
+                            paramLabel = "N",
+                            defaultValue = "40",
+                            description = "number of simulated agents (default: 40)")
                     int agents,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
         if (Stream.of(tasks, rounds, agents).anyMatch(number -> number < 1)) {
-            throw new ParameterException(spec.commandLine(), "All numeric options of 'moor bench wire' must be at least 1.");
+            throw new ParameterException(
+                    spec.commandLine(), "All numeric options of 'moor bench wire' must be at least 1.");
         }
         var report = new Report(surroundings, "wire");
         report.put("tasks", tasks);
@@ -266,16 +310,29 @@ public final class BenchVerb implements Callable<Integer> {
                             defaultValue = "10000",
                             description = "number of simulated agents (default: 10000)")
                     int agents,
-            @Option(names = "--tasks", paramLabel = "N", defaultValue = "100000", description = "total number of tasks (default: 100000)")
+            @Option(
+                            names = "--tasks",
+                            paramLabel = "N",
+                            defaultValue = "100000",
+                            description = "total number of tasks (default: 100000)")
                     int tasks,
-            @Option(names = "--pollers", paramLabel = "N", defaultValue = "20", description = "number of clients polling /state (default: 20)")
+            @Option(
+                            names = "--pollers",
+                            paramLabel = "N",
+                            defaultValue = "20",
+                            description = "number of clients polling /state (default: 20)")
                     int pollers,
-            @Option(names = "--seconds", paramLabel = "N", defaultValue = "30", description = "seconds to measure, with and without pollers (default: 30)")
+            @Option(
+                            names = "--seconds",
+                            paramLabel = "N",
+                            defaultValue = "30",
+                            description = "seconds to measure, with and without pollers (default: 30)")
                     int seconds,
             @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
             throws IOException, InterruptedException {
         if (Stream.of(agents, tasks, pollers, seconds).anyMatch(number -> number < 1)) {
-            throw new ParameterException(spec.commandLine(), "All numeric options of 'moor bench state' must be at least 1.");
+            throw new ParameterException(
+                    spec.commandLine(), "All numeric options of 'moor bench state' must be at least 1.");
         }
         var report = new Report(surroundings, "state");
         report.put("agents", agents);
@@ -296,9 +353,17 @@ public final class BenchVerb implements Callable<Integer> {
                             defaultValue = "AddAndUpdateSlave",
                             description = "one of ${COMPLETION-CANDIDATES} (default: AddAndUpdateSlave)")
                     OfferWorkload workload,
-            @Option(names = "--agents", paramLabel = "N", defaultValue = "10000", description = "number of agents (default: 10000)")
+            @Option(
+                            names = "--agents",
+                            paramLabel = "N",
+                            defaultValue = "10000",
+                            description = "number of agents (default: 10000)")
                     int agents,
-            @Option(names = "--frameworks", paramLabel = "M", defaultValue = "1000", description = "number of frameworks (default: 1000)")
+            @Option(
+                            names = "--frameworks",
+                            paramLabel = "M",
+                            defaultValue = "1000",
+                            description = "number of frameworks (default: 1000)")
                     int frameworks,
             @Option(
                             names = "--idle",
@@ -312,7 +377,9 @@ public final class BenchVerb implements Callable<Integer> {
                             defaultValue = "0",
                             description = "number of cycles (default: 200, or one per framework for DeclineOffers)")
                     int rounds,
-            @Option(names = "--constraints", description = "constrain each framework to offers from a subset of the agents")
+            @Option(
+                            names = "--constraints",
+                            description = "constrain each framework to offers from a subset of the agents")
                     boolean constraints,
             @Option(names = "--quotas", description = "ReservedAgents: also set a quota for the role with reservations")
                     boolean quotas,
@@ -339,7 +406,11 @@ public final class BenchVerb implements Callable<Integer> {
 
     @Command(description = "Measure the CPU overhead of TLS per request, agent message and new connection.")
     int tls(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "20000", description = "number of operations of each kind (default: 20000)")
+            @Option(
+                            names = "--count",
+                            paramLabel = "N",
+                            defaultValue = "20000",
+                            description = "number of operations of each kind (default: 20000)")
                     int count)
             throws IOException {
         var report = new Report(surroundings, "tls");

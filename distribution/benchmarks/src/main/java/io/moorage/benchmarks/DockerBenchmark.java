@@ -41,7 +41,8 @@ final class DockerBenchmark {
         }
         report.latency("docker", "POST to TASK_RUNNING, container", ours, Commits.of(apps.master()));
         report.latency("dockerRun", "docker run -d", plain);
-        report.single("dockerRatio", "ratio of Moorage to docker run, p50", ours.quantile(0.5) / plain.quantile(0.5), "");
+        report.single(
+                "dockerRatio", "ratio of Moorage to docker run, p50", ours.quantile(0.5) / plain.quantile(0.5), "");
     }
 
     /** One container at a time on either side, so that neither engine's list grows. */

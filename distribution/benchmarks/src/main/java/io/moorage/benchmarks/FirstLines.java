@@ -35,7 +35,9 @@ final class FirstLines implements AutoCloseable {
         pipe = folder.resolve("first-lines");
         if (new ProcessBuilder("mkfifo", pipe.toString()).inheritIO().start().waitFor() != 0) {
             throw FailedException.refused(
-                    "Cannot create a named pipe.", "'mkfifo %s' failed.".formatted(pipe), "Use a different --data directory.");
+                    "Cannot create a named pipe.",
+                    "'mkfifo %s' failed.".formatted(pipe),
+                    "Use a different --data directory.");
         }
         // For writing too, so that neither side ever waits for the other to open it.
         file = new RandomAccessFile(pipe.toFile(), "rw");

@@ -59,7 +59,8 @@ final class LagBenchmark {
             asking.await(states -> "TASK_RUNNING".equals(states.get(id)));
             long killed = System.nanoTime();
             process.destroyForcibly();
-            var told = events.await(id + " to terminate", event -> event.taskId().equals(id) && event.ended());
+            var told =
+                    events.await(id + " to terminate", event -> event.taskId().equals(id) && event.ended());
             stream.add(told.atNanos() - killed);
             answers.lags().add(asking.await(states -> !"TASK_RUNNING".equals(states.get(id))) - killed);
         }

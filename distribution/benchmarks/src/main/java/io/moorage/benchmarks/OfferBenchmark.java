@@ -104,8 +104,7 @@ final class OfferBenchmark {
         }
         explain(bench, load);
         idle(bench);
-        report.single(
-                "heap_bytes_per_agent", "heap per agent", (heap() - heapOfAgents) / (double) load.agents(), "B");
+        report.single("heap_bytes_per_agent", "heap per agent", (heap() - heapOfAgents) / (double) load.agents(), "B");
         report.put("heap_bytes", heap() - heapBefore);
         snapshots(load);
     }

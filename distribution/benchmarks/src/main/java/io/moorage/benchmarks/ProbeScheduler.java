@@ -111,7 +111,8 @@ public final class ProbeScheduler implements SchedulerFactory {
         private Batch harm(Harm what, SchedulerEvent.Offers made) {
             return switch (what) {
                 case REFUSES -> decline(made, Duration.ZERO);
-                case THROWS -> throw new IllegalStateException("Deliberate failure: this benchmark plugin throws on every offer.");
+                case THROWS ->
+                    throw new IllegalStateException("Deliberate failure: this benchmark plugin throws on every offer.");
                 case BLOCKS -> block();
                 case RAVES -> new Batch(Collections.nCopies(RAVINGS, new SchedulerCall.Revive(Set.of())));
             };

@@ -61,7 +61,10 @@ final class StateBenchmark {
             var one = poll(1, framework, time);
             var many = poll(pollers, framework, time);
             report.latency("one", "/state, 1 poller", one.state());
-            report.latency("many", (pollers == 1 ? "/state, %d poller" : "/state, %d pollers").formatted(pollers), many.state());
+            report.latency(
+                    "many",
+                    (pollers == 1 ? "/state, %d poller" : "/state, %d pollers").formatted(pollers),
+                    many.state());
             report.latency("health", "/health during polling", many.health());
             report.single("bytes", "/state response size", bytes.get() / 1e6, "MB");
             report.single("offersPerSecond", "offers declined, no pollers", alone, "1/s");

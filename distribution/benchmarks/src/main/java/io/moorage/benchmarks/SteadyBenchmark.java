@@ -83,7 +83,8 @@ final class SteadyBenchmark {
         String name = Apps.name(number);
         apps.create(app(number, instances, load.checkInterval()));
         for (int i = 1; i <= instances; i++) {
-            events.await("instance %d of %s to start".formatted(i, name), event -> event.ofApp(name) && event.running());
+            events.await(
+                    "instance %d of %s to start".formatted(i, name), event -> event.ofApp(name) && event.running());
             report.progress("started", i, instances);
         }
     }

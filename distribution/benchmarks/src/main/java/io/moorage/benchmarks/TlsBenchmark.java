@@ -123,11 +123,7 @@ final class TlsBenchmark implements AutoCloseable {
         var message = Buffer.buffer(new byte[MESSAGE_BYTES]);
         compare("request", "request and response", count, side -> ask(side.port(), side.client()));
         // There and back are two.
-        compare(
-                "message",
-                "two agent link messages",
-                count,
-                side -> side.link().exchange(message.copy()));
+        compare("message", "two agent link messages", count, side -> side.link().exchange(message.copy()));
         compare(
                 "connection",
                 "new connection",

@@ -37,7 +37,9 @@ class BurstTest {
         burst.over();
 
         // when, then
-        assertThatThrownBy(burst::await).isInstanceOf(FailedException.class).hasMessageContaining("Not every job ran exactly once");
+        assertThatThrownBy(burst::await)
+                .isInstanceOf(FailedException.class)
+                .hasMessageContaining("Not every job ran exactly once");
     }
 
     @Test
@@ -47,6 +49,8 @@ class BurstTest {
         burst.over();
 
         // when, then
-        assertThatThrownBy(burst::await).isInstanceOf(FailedException.class).hasMessageContaining("Not every job ran exactly once");
+        assertThatThrownBy(burst::await)
+                .isInstanceOf(FailedException.class)
+                .hasMessageContaining("Not every job ran exactly once");
     }
 }

@@ -113,7 +113,10 @@ class AnswersTest {
         refused(400, "Specify the tasks to retry", send("POST", "/sweep/retry", "{'failed':false}"));
         refused(400, "Specify the tasks to retry", send("POST", "/sweep/retry", "{'indices':'x'}"));
         refused(400, "Specify the tasks to retry", send("POST", "/sweep/retry", "[]"));
-        refused(422, "Job 'sweep' has indices 0-4, which do not cover 3-5.", send("POST", "/sweep/retry", "{'indices':'3-5'}"));
+        refused(
+                422,
+                "Job 'sweep' has indices 0-4, which do not cover 3-5.",
+                send("POST", "/sweep/retry", "{'indices':'3-5'}"));
     }
 
     @Test

@@ -58,7 +58,8 @@ class ScenarioTest {
                 .containsEntry("MOORAGE_TRY", "1")
                 .containsEntry("A", "b");
         assertThat(host.world().suppressed()).as("nothing more may be launched").isTrue();
-        assertThat(host.get("/sweep").get("why").toString()).contains("3 tasks are waiting because the job has reached its concurrency limit (2 active)");
+        assertThat(host.get("/sweep").get("why").toString())
+                .contains("3 tasks are waiting because the job has reached its concurrency limit (2 active)");
         // when
         host.runAll();
         // then
@@ -270,7 +271,8 @@ class ScenarioTest {
         host.offer();
         // then
         assertThat(host.tasks()).as("nothing is known, nothing is replaced").hasSize(1);
-        assertThat(host.get("/sweep").get("why").toString()).contains("not reregistered since this master became leader");
+        assertThat(host.get("/sweep").get("why").toString())
+                .contains("not reregistered since this master became leader");
         // when
         host.live("sweep").forEach(t -> host.end(t, TaskState.TASK_LOST, Optional.empty()));
         host.world().restartQuietly();
@@ -461,7 +463,8 @@ class ScenarioTest {
 
         // then
         assertThat(host.live("merge")).isEmpty();
-        assertThat(host.get("/merge").get("why").toString()).contains("but 1 of its tasks failed. Retry the failed tasks.");
+        assertThat(host.get("/merge").get("why").toString())
+                .contains("but 1 of its tasks failed. Retry the failed tasks.");
         assertThat(host.request("DELETE", "/split", "").status()).isEqualTo(409);
 
         // when it succeeds after all, under another leader

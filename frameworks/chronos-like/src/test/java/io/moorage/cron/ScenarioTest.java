@@ -267,7 +267,8 @@ class ScenarioTest {
 
         assertThat(refusal("dependency", "'name':'x','parents':['x']")).contains("'x' would create a dependency cycle");
         assertThat(refusal("dependency", "'name':'b','parents':['c']")).contains("'b' would create a dependency cycle");
-        assertThat(refusal("dependency", "'name':'a','parents':['a','c']")).contains("'a' would create a dependency cycle");
+        assertThat(refusal("dependency", "'name':'a','parents':['a','c']"))
+                .contains("'a' would create a dependency cycle");
         assertThat(refusal("dependency", "'name':'x','parents':['gone']"))
                 .isEqualTo("Parent 'gone' of job 'x' does not exist. Create it first.");
         assertThat(job("b").get("parents").toString()).isEqualTo("[\"a\"]");

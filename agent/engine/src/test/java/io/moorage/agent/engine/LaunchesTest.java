@@ -71,7 +71,8 @@ class LaunchesTest {
         assertThat(told(ordered)).isEqualTo("+LaunchRefused >TASK_DROPPED");
         assertThat(status.reason()).contains(StatusReason.INVALID_OFFERS);
         assertThat(status.message())
-                .isEqualTo("Cannot launch task 'more': it needs 1 cpus, but this agent has 4 with only 0.5 free. Wait for another offer.");
+                .isEqualTo(
+                        "Cannot launch task 'more': it needs 1 cpus, but this agent has 4 with only 0.5 free. Wait for another offer.");
     }
 
     @Test
@@ -99,8 +100,7 @@ class LaunchesTest {
 
         // then
         assertThat(statuses(ordered).get(0).message())
-                .contains(
-                        "it needs ports [31001-31002], but this agent has [31000-32000] with [31000-31001] in use");
+                .contains("it needs ports [31001-31002], but this agent has [31000-32000] with [31000-31001] in use");
     }
 
     @Test

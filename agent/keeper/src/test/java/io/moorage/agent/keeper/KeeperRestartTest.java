@@ -187,7 +187,8 @@ class KeeperRestartTest {
 
         // then
         assertThat(process.onExit().get(20, TimeUnit.SECONDS)).isEqualTo(new ExitStatus.Exited(3));
-        assertThat(Files.readString(dir.resolve("keeper.out"))).contains("its version is 2, but this keeper supports versions up to 1");
+        assertThat(Files.readString(dir.resolve("keeper.out")))
+                .contains("its version is 2, but this keeper supports versions up to 1");
     }
 
     @Test

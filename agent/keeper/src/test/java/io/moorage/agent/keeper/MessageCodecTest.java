@@ -96,7 +96,8 @@ class MessageCodecTest {
 
         // then
         assertThatThrownBy(() -> MessageCodec.decode(list.bytes())).hasMessageContaining("list size 4097 (limit 4096)");
-        assertThatThrownBy(() -> MessageCodec.decode(text.bytes())).hasMessageContaining("string length 513 (limit 512)");
+        assertThatThrownBy(() -> MessageCodec.decode(text.bytes()))
+                .hasMessageContaining("string length 513 (limit 512)");
     }
 
     @Test
