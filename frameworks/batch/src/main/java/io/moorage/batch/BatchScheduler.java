@@ -29,7 +29,10 @@ final class BatchScheduler extends TurnScheduler {
         engine.state()
                 .setAside()
                 .forEach((key, why) -> LOG.log(
-                        Level.WARNING, "Skipping stored record ''{0}'': {1}. Repair the record or remove its job.", key, why));
+                        Level.WARNING,
+                        "Skipping stored record ''{0}'': {1}. Repair the record or remove its job.",
+                        key,
+                        why));
     }
 
     @Override

@@ -39,9 +39,14 @@ final class Containerizers implements AutoCloseable {
             try {
                 containerizer.recover(own, listener);
             } catch (RuntimeException e) {
-                LOG.error("Runtime '{}' failed to recover its containers ({} affected).", containerizer.name(), own.size(), e);
+                LOG.error(
+                        "Runtime '{}' failed to recover its containers ({} affected).",
+                        containerizer.name(),
+                        own.size(),
+                        e);
                 own.forEach(config -> failed(
-                        config.containerId(), "Runtime '%s' failed to recover the container: %s".formatted(containerizer.name(), e)));
+                        config.containerId(),
+                        "Runtime '%s' failed to recover the container: %s".formatted(containerizer.name(), e)));
             }
         }
         recover.known().stream()

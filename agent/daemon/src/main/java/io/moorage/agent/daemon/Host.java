@@ -51,6 +51,7 @@ public final class Host {
                 return Long.parseLong(line.replaceAll("\\D", "")) / 1024;
             }
         }
-        throw new IOException("Cannot detect host memory: '%s' has no MemTotal entry. Set mem with --resources.".formatted(MEMORY));
+        throw new IOException(
+                "Cannot detect host memory: '%s' has no MemTotal entry. Set mem with --resources.".formatted(MEMORY));
     }
 }

@@ -345,7 +345,9 @@ final class MasterLink implements AutoCloseable {
                 LinkProtocol.VERSION, connection.order.next(), connection.order.received(), Optional.empty(), message));
         connection.unsentBytes += bytes.length;
         if (connection.unsentBytes > UNSENT_BYTES_MAX || bytes.length > LinkProtocol.FRAME_BYTES_MAX) {
-            drop(connection, "The master is reading too slowly: %d bytes are queued.".formatted(connection.unsentBytes));
+            drop(
+                    connection,
+                    "The master is reading too slowly: %d bytes are queued.".formatted(connection.unsentBytes));
             return;
         }
         connection

@@ -54,7 +54,8 @@ public final class ResourceText {
                 .findFirst()
                 .ifPresent(resource -> {
                     throw wrong(
-                            resource.toString(), "only static reservations and no volumes (dynamic reservations and volumes are created by operations)");
+                            resource.toString(),
+                            "only static reservations and no volumes (dynamic reservations and volumes are created by operations)");
                 });
         return resources;
     }
@@ -118,7 +119,10 @@ public final class ResourceText {
             name = name.substring(0, name.length() - "(*)".length());
         }
         if (kind.equals("resource") && !RESERVED_NAME.matcher(name).matches()) {
-            throw wrong(kind, part, "a name consisting of letters, digits, '_', '.', '-' and '/', optionally followed by one (role)");
+            throw wrong(
+                    kind,
+                    part,
+                    "a name consisting of letters, digits, '_', '.', '-' and '/', optionally followed by one (role)");
         }
         if (kind.equals("attribute") && !NAME.matcher(name).matches()) {
             throw wrong(kind, part, "a name consisting of letters, digits, '_', '.', '-' and '/', without a role");

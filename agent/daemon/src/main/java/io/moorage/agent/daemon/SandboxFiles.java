@@ -82,7 +82,8 @@ final class SandboxFiles {
                 .toList();
         if (steps.contains("..") || path.indexOf('\0') >= 0 || steps.size() > DEPTH_MAX) {
             throw new Unreadable(
-                    "the path must be relative to the sandbox, must not contain '..', and must be at most %d levels deep".formatted(DEPTH_MAX));
+                    "the path must be relative to the sandbox, must not contain '..', and must be at most %d levels deep"
+                            .formatted(DEPTH_MAX));
         }
         return steps;
     }

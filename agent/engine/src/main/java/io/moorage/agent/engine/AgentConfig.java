@@ -23,8 +23,7 @@ public record AgentConfig(
     public AgentConfig {
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
         if (tasksMax < 1) {
-            throw new IllegalArgumentException(
-                    "tasksMax must be at least 1; got %d.".formatted(tasksMax));
+            throw new IllegalArgumentException("tasksMax must be at least 1; got %d.".formatted(tasksMax));
         }
     }
 

@@ -90,7 +90,8 @@ final class Launches {
         if (turn.image().drain().isPresent()) {
             return Optional.of(new Refusal(
                     StatusReason.AGENT_DRAINING,
-                    "Cannot launch task '%s': the agent is draining. Wait for an offer from another agent.".formatted(task)));
+                    "Cannot launch task '%s': the agent is draining. Wait for an offer from another agent."
+                            .formatted(task)));
         }
         if (turn.image().shuttingDown().contains(key.frameworkId())) {
             return Optional.of(new Refusal(

@@ -82,15 +82,16 @@ final class Session {
         }
         var seen = image.epoch().filter(known -> known.clusterId().equals(epoch.clusterId()));
         if (seen.isPresent() && epoch.term() < seen.orElseThrow().term()) {
-            return Optional.of("This master is the leader for term %d, but the agent has already seen a leader for term %d."
-                    .formatted(epoch.term(), seen.orElseThrow().term()));
+            return Optional.of(
+                    "This master is the leader for term %d, but the agent has already seen a leader for term %d."
+                            .formatted(epoch.term(), seen.orElseThrow().term()));
         }
         boolean introduces = message instanceof ToAgent.Leading
                 || message instanceof ToAgent.Refused
                 || message instanceof ToAgent.Ping;
         if (!introduces && !image.epoch().equals(Optional.of(epoch))) {
-            return Optional.of(
-                    "This master sent a message in term %d before announcing its leadership for that term.".formatted(epoch.term()));
+            return Optional.of("This master sent a message in term %d before announcing its leadership for that term."
+                    .formatted(epoch.term()));
         }
         return Optional.empty();
     }

@@ -52,7 +52,8 @@ final class FrameChannel implements AutoCloseable {
         if (length < 1 || length > Protocol.FRAME_BYTES_MAX) {
             throw new BadFrameException(
                     0,
-                    "Cannot read a frame of " + length + " bytes: the size must be between 1 and " + Protocol.FRAME_BYTES_MAX + ". Closing the connection.");
+                    "Cannot read a frame of " + length + " bytes: the size must be between 1 and "
+                            + Protocol.FRAME_BYTES_MAX + ". Closing the connection.");
         }
         ByteBuffer body = ByteBuffer.allocate(length);
         return fill(body) ? body.array() : null;

@@ -105,7 +105,8 @@ final class Keeper {
         if (state instanceof TaskState.Intended intended && !settled(id, intended)) {
             return refuse(
                     RefusalCode.SPAWN_UNDER_WAY,
-                    "Cannot start task '" + id + "' yet: a previous keeper died while spawning a process that may belong to this task and has not executed its program yet. Try again. If this persists, the process is blocked opening a file.");
+                    "Cannot start task '" + id
+                            + "' yet: a previous keeper died while spawning a process that may belong to this task and has not executed its program yet. Try again. If this persists, the process is blocked opening a file.");
         }
         Optional<KeeperTask> known = table.task(id);
         return known.isPresent() ? new Message.Task(known.get()) : spawn(request, state == null);
@@ -135,7 +136,8 @@ final class Keeper {
         if (isNew && table.size() >= TASKS_MAX) {
             return refuse(
                     RefusalCode.TOO_MANY,
-                    "Cannot start task '" + id + "': the keeper has reached its task limit (" + table.size() + "). Remove terminated tasks first.");
+                    "Cannot start task '" + id + "': the keeper has reached its task limit (" + table.size()
+                            + "). Remove terminated tasks first.");
         }
         Optional<PosixSpawn.Program> program = TaskProgram.of(request);
         if (program.isEmpty()) {
@@ -147,7 +149,8 @@ final class Keeper {
         } catch (IOException e) {
             return refuse(
                     RefusalCode.LOG_UNWRITABLE,
-                    "Cannot start task '" + id + "': the keeper log cannot be written (" + e + "). Free up disk space.");
+                    "Cannot start task '" + id + "': the keeper log cannot be written (" + e
+                            + "). Free up disk space.");
         }
         table.apply(intended);
         return switch (spawner.spawn(program.get())) {
@@ -198,7 +201,8 @@ final class Keeper {
             case TaskState.Running running ->
                 refuse(
                         RefusalCode.TASK_ALIVE,
-                        "Cannot remove task '" + id + "': it is still running as process " + running.identity().pid() + ". Signal it and wait for it to exit.");
+                        "Cannot remove task '" + id + "': it is still running as process "
+                                + running.identity().pid() + ". Signal it and wait for it to exit.");
             case TaskState.Ended ended -> forgotten(id);
             case TaskState.Intended intended -> forgotten(id);
             case null -> new Message.Count(0);
@@ -216,7 +220,8 @@ final class Keeper {
                 ? new Message.Count((int) running)
                 : refuse(
                         RefusalCode.TASK_ALIVE,
-                        "Cannot shut down: " + running + (running == 1 ? " task is" : " tasks are") + " still running, and exit statuses would be lost. Stop all tasks first, or force the shutdown.");
+                        "Cannot shut down: " + running + (running == 1 ? " task is" : " tasks are")
+                                + " still running, and exit statuses would be lost. Stop all tasks first, or force the shutdown.");
     }
 
     /** Called when a child may have ended. Orphans of tasks, whose parent we became, are reaped too, silently. */
@@ -264,14 +269,16 @@ final class Keeper {
                 log.compact(table.records());
             }
         } catch (IOException e) {
-            report.accept("Cannot write the keeper log (" + e + "); continuing without this record for task '" + record.id() + "'.");
+            report.accept("Cannot write the keeper log (" + e + "); continuing without this record for task '"
+                    + record.id() + "'.");
         }
     }
 
     private static Message.Reply unknown(String verb, KeeperTaskId id) {
         return refuse(
                 RefusalCode.UNKNOWN_TASK,
-                "Cannot " + verb + " task '" + id + "': the keeper has no such task. Check the task list, or start the task first.");
+                "Cannot " + verb + " task '" + id
+                        + "': the keeper has no such task. Check the task list, or start the task first.");
     }
 
     static Message.Refused refuse(RefusalCode code, String sentence) {

@@ -147,14 +147,16 @@ public final class KeeperClient implements AutoCloseable {
         if (frame.length > Protocol.FRAME_BYTES_MAX) {
             return new Answer.Refused<>(new Refusal(
                     RefusalCode.BAD_REQUEST,
-                    "Cannot send a request of " + frame.length + " bytes to the keeper (limit " + Protocol.FRAME_BYTES_MAX + "). Shorten the arguments or the environment."));
+                    "Cannot send a request of " + frame.length + " bytes to the keeper (limit "
+                            + Protocol.FRAME_BYTES_MAX + "). Shorten the arguments or the environment."));
         }
         Message.Reply reply = await(requestId, frame);
         if (reply instanceof Message.Refused refused) {
             return new Answer.Refused<>(refused.refusal());
         }
         if (!expected.isInstance(reply)) {
-            throw new KeeperUnavailableException("Unexpected response from the keeper: got " + reply.getClass().getSimpleName() + ", expected " + expected.getSimpleName() + ".");
+            throw new KeeperUnavailableException("Unexpected response from the keeper: got "
+                    + reply.getClass().getSimpleName() + ", expected " + expected.getSimpleName() + ".");
         }
         return new Answer.Done<>(expected.cast(reply));
     }
@@ -177,7 +179,8 @@ public final class KeeperClient implements AutoCloseable {
                 inFlight.release();
             }
         } catch (TimeoutException e) {
-            throw new KeeperUnavailableException("The keeper did not respond within " + deadline.toMillis() + " ms.", e);
+            throw new KeeperUnavailableException(
+                    "The keeper did not respond within " + deadline.toMillis() + " ms.", e);
         } catch (ExecutionException e) {
             throw new KeeperUnavailableException(ended.getNow("The connection to the keeper is closed."), e);
         } catch (InterruptedException e) {

@@ -47,7 +47,8 @@ record KeeperDirectory(Path path) {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         int bytes = socket().toString().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > SOCKET_PATH_BYTES_MAX) {
-            throw new IOException("Cannot listen on '" + socket() + "': the socket path is " + bytes + " bytes long (limit " + SOCKET_PATH_BYTES_MAX + "). Choose a shorter directory path.");
+            throw new IOException("Cannot listen on '" + socket() + "': the socket path is " + bytes
+                    + " bytes long (limit " + SOCKET_PATH_BYTES_MAX + "). Choose a shorter directory path.");
         }
     }
 
@@ -58,7 +59,9 @@ record KeeperDirectory(Path path) {
             var holder = ByteBuffer.allocate(32);
             file.read(holder);
             file.close();
-            throw new IOException("Cannot start a keeper in '" + path + "': another keeper (process " + new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII).trim() + ") is already running there. Connect to it, or stop it first.");
+            throw new IOException("Cannot start a keeper in '" + path + "': another keeper (process "
+                    + new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII).trim()
+                    + ") is already running there. Connect to it, or stop it first.");
         }
         file.truncate(0);
         file.write(ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII)));

@@ -90,7 +90,9 @@ final class KeeperLog implements RecordLog, Closeable {
         String[] words = payload.split(" ", -1);
         int version = Integer.parseInt(words[1]);
         if (version > VERSION) {
-            throw new IOException("Cannot read '" + file + "': its version is " + version + ", but this keeper supports versions up to " + VERSION + ". Start the newer keeper that wrote it.");
+            throw new IOException("Cannot read '" + file + "': its version is " + version
+                    + ", but this keeper supports versions up to " + VERSION
+                    + ". Start the newer keeper that wrote it.");
         }
         return words[2];
     }

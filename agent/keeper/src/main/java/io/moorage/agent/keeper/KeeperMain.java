@@ -61,7 +61,9 @@ public final class KeeperMain {
             var keeper =
                     new Keeper(table, logged.apply(log), spawner, watch::resume, this::publish, KeeperMain::report);
             keeper.recover(replay.sameBoot());
-            report("Keeper " + ProcessHandle.current().pid() + " starting in '" + directory.path() + "' (tasks recovered: " + table.size() + ", running: " + table.running() + ", corrupt log lines skipped: " + replay.damagedLines() + ").");
+            report("Keeper " + ProcessHandle.current().pid() + " starting in '" + directory.path()
+                    + "' (tasks recovered: " + table.size() + ", running: " + table.running()
+                    + ", corrupt log lines skipped: " + replay.damagedLines() + ").");
             watch.start(() -> loop.post(keeper::reap));
             serve(keeper);
         }
@@ -89,7 +91,8 @@ public final class KeeperMain {
             try {
                 reply = keeper.handle(request);
             } catch (RuntimeException | OutOfMemoryError e) {
-                answer.accept(Keeper.refuse(RefusalCode.INTERNAL, "Cannot handle the request (this is a bug): " + e + "."));
+                answer.accept(
+                        Keeper.refuse(RefusalCode.INTERNAL, "Cannot handle the request (this is a bug): " + e + "."));
                 throw e;
             }
             answer.accept(reply);

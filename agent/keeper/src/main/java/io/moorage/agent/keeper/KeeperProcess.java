@@ -55,7 +55,9 @@ public final class KeeperProcess {
                 yield process;
             }
             case PosixSpawn.Result.Failed failed ->
-                throw new IOException("Cannot start a keeper with '" + command.get(0) + "': " + Libc.describe(failed.error()) + ". Check that there is a Java runtime at '" + javaHome + "'.");
+                throw new IOException(
+                        "Cannot start a keeper with '" + command.get(0) + "': " + Libc.describe(failed.error())
+                                + ". Check that there is a Java runtime at '" + javaHome + "'.");
         };
     }
 

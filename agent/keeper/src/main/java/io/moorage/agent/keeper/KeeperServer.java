@@ -44,7 +44,8 @@ final class KeeperServer implements AutoCloseable {
                 if (connections.size() >= CONNECTIONS_MAX) {
                     connection.turnAway(new Refusal(
                             RefusalCode.TOO_MANY,
-                            "Cannot connect: too many clients (limit " + CONNECTIONS_MAX + "). Close another connection first."));
+                            "Cannot connect: too many clients (limit " + CONNECTIONS_MAX
+                                    + "). Close another connection first."));
                     continue;
                 }
                 connections.add(connection);

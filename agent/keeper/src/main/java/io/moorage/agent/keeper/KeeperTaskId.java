@@ -12,8 +12,7 @@ public record KeeperTaskId(String value) implements Comparable<KeeperTaskId> {
     public KeeperTaskId {
         int bytes = value.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "Task ID must be 1 to " + BYTES_MAX + " bytes long; got " + bytes + ".");
+            throw new IllegalArgumentException("Task ID must be 1 to " + BYTES_MAX + " bytes long; got " + bytes + ".");
         }
         if (value.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("Task ID must not contain control characters.");

@@ -82,7 +82,11 @@ final class ServerConnection {
                 yield true;
             }
             case Message.Request request -> {
-                reply(requestId, Keeper.refuse(RefusalCode.BAD_REQUEST, "Cannot handle requests before the handshake. Send HELLO first."));
+                reply(
+                        requestId,
+                        Keeper.refuse(
+                                RefusalCode.BAD_REQUEST,
+                                "Cannot handle requests before the handshake. Send HELLO first."));
                 yield true;
             }
             case Message.Reply reply -> notForKeepers(requestId);
@@ -115,7 +119,8 @@ final class ServerConnection {
         reply(
                 requestId,
                 Keeper.refuse(
-                        RefusalCode.BAD_REQUEST, "Cannot accept this message: only a keeper may send it. Send a request instead."));
+                        RefusalCode.BAD_REQUEST,
+                        "Cannot accept this message: only a keeper may send it. Send a request instead."));
         return true;
     }
 

@@ -44,7 +44,9 @@ final class TaskProgram {
     }
 
     static String notFound(StartRequest request) {
-        return "Cannot start task '" + request.taskId() + "': program '" + request.argv().get(0) + "' not found in " + path(request) + ". Use an absolute path, or set PATH in the task environment.";
+        return "Cannot start task '" + request.taskId() + "': program '"
+                + request.argv().get(0) + "' not found in " + path(request)
+                + ". Use an absolute path, or set PATH in the task environment.";
     }
 
     /** The C library says which error, not at which step; looking again usually tells. */
@@ -52,13 +54,16 @@ final class TaskProgram {
         String asked = "Cannot start task '" + request.taskId() + "': ";
         String said = ": " + Libc.describe(error) + ".";
         if (!Files.isDirectory(request.cwd())) {
-            return asked + "working directory '" + request.cwd() + "' is not accessible" + said + " Create it before starting the task.";
+            return asked + "working directory '" + request.cwd() + "' is not accessible" + said
+                    + " Create it before starting the task.";
         }
         for (Path output : new Path[] {request.stdoutPath(), request.stderrPath()}) {
             if (!Files.isWritable(output)) {
-                return asked + "output file '" + output + "' cannot be written" + said + " Check its directory and permissions.";
+                return asked + "output file '" + output + "' cannot be written" + said
+                        + " Check its directory and permissions.";
             }
         }
-        return asked + "'" + request.argv().get(0) + "' cannot be executed" + said + " Check its path, permissions and shebang line.";
+        return asked + "'" + request.argv().get(0) + "' cannot be executed" + said
+                + " Check its path, permissions and shebang line.";
     }
 }

@@ -16,12 +16,14 @@ final class TaskSignal {
         if (signal.signal() < 1 || signal.signal() > SIGNAL_MAX) {
             return Keeper.refuse(
                     RefusalCode.BAD_REQUEST,
-                    "Cannot send signal " + signal.signal() + " to task '" + task.id() + "': the signal must be between 1 and " + SIGNAL_MAX + ".");
+                    "Cannot send signal " + signal.signal() + " to task '" + task.id()
+                            + "': the signal must be between 1 and " + SIGNAL_MAX + ".");
         }
         if (!task.running() && signal.scope() != SignalScope.SESSION) {
             return Keeper.refuse(
                     RefusalCode.TASK_ENDED,
-                    "Cannot signal task '" + task.id() + "': it has already exited. Use scope SESSION to signal its remaining processes.");
+                    "Cannot signal task '" + task.id()
+                            + "': it has already exited. Use scope SESSION to signal its remaining processes.");
         }
         int pid = task.identity().pid();
         return switch (signal.scope()) {
@@ -80,6 +82,8 @@ final class TaskSignal {
                 ? new Message.Count(count)
                 : Keeper.refuse(
                         RefusalCode.SIGNAL_FAILED,
-                        "Cannot send signal " + signal.signal() + " to task '" + task.id() + "' (process " + task.identity().pid() + "): " + Libc.describe(error) + ". If the task runs as another user, run the agent as root.");
+                        "Cannot send signal " + signal.signal() + " to task '" + task.id() + "' (process "
+                                + task.identity().pid() + "): " + Libc.describe(error)
+                                + ". If the task runs as another user, run the agent as root.");
     }
 }

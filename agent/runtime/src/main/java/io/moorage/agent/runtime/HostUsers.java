@@ -82,8 +82,7 @@ public final class HostUsers {
             }
         }
         throw new IOException(
-                "Running a task as user '%s' requires setpriv (util-linux) on the agent host"
-                        .formatted(name));
+                "Running a task as user '%s' requires setpriv (util-linux) on the agent host".formatted(name));
     }
 
     private static String said(String... command) throws IOException {

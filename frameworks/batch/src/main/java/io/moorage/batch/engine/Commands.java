@@ -102,7 +102,8 @@ public final class Commands {
         var range = job.definition().work().range();
         if (indices.isPresent()
                 && (indices.get().first() < range.first() || indices.get().last() > range.last())) {
-            return Result.refused(Kind.INVALID, "Job '%s' has indices %s, which do not cover %s.", id, range, indices.get());
+            return Result.refused(
+                    Kind.INVALID, "Job '%s' has indices %s, which do not cover %s.", id, range, indices.get());
         }
         var chosen = IntStream.range(0, job.tasks())
                 .filter(ordinal -> indices.isPresent()

@@ -66,7 +66,8 @@ final class OutcomeChunk {
     /** @throws IllegalArgumentException if these are no bytes of ours */
     static OutcomeChunk decode(Blob blob) {
         if (blob.length() != BYTES) {
-            throw new IllegalArgumentException("the record size in bytes is %d, expected %d".formatted(blob.length(), BYTES));
+            throw new IllegalArgumentException(
+                    "the record size in bytes is %d, expected %d".formatted(blob.length(), BYTES));
         }
         var chunk = new OutcomeChunk();
         var bytes = ByteBuffer.wrap(blob.toBytes(), 1, BYTES - 1);

@@ -86,13 +86,17 @@ final class JobJson {
         long unsettled =
                 job.live().stream().filter(task -> !engine.settled(task)).count();
         if (unsettled > 0) {
-            sentences.add(
-                    (unsettled == 1 ? "Keeping %d task on an agent that has not reregistered since this master became leader." : "Keeping %d tasks on agents that have not reregistered since this master became leader.")
-                            .formatted(unsettled));
+            sentences.add((unsettled == 1
+                            ? "Keeping %d task on an agent that has not reregistered since this master became leader."
+                            : "Keeping %d tasks on agents that have not reregistered since this master became leader.")
+                    .formatted(unsettled));
         }
         long unreachable = job.live().stream().filter(LiveTask::unreachable).count();
         if (unreachable > 0) {
-            sentences.add((unreachable == 1 ? "Waiting for %d task on an unreachable agent." : "Waiting for %d tasks on unreachable agents.").formatted(unreachable));
+            sentences.add((unreachable == 1
+                            ? "Waiting for %d task on an unreachable agent."
+                            : "Waiting for %d tasks on unreachable agents.")
+                    .formatted(unreachable));
         }
         if (job.waiting() == 0 || job.removing()) {
             return sentences;

@@ -126,11 +126,7 @@ final class Fields {
         }
         var array = node.get(name);
         if (!array.isArray() || array.size() > max) {
-            invalid(
-                    name,
-                    array.isArray() ? "Too many entries: %d (limit %d)." : "Must be a list.",
-                    array.size(),
-                    max);
+            invalid(name, array.isArray() ? "Too many entries: %d (limit %d)." : "Must be a list.", array.size(), max);
             return List.of();
         }
         return array.valueStream().toList();
@@ -161,11 +157,7 @@ final class Fields {
         var texts = new TreeMap<String, String>();
         var object = object(name);
         if (object.isPresent() && object.get().node.size() > max) {
-            invalid(
-                    name,
-                    "Too many entries: %d (limit %d).",
-                    object.get().node.size(),
-                    max);
+            invalid(name, "Too many entries: %d (limit %d).", object.get().node.size(), max);
         } else if (object.isPresent()) {
             object.get().node.properties().forEach(entry -> {
                 var key = entry.getKey();
@@ -189,9 +181,7 @@ final class Fields {
         node.fieldNames().forEachRemaining(name -> {
             if (!known.contains(name)) {
                 problems.add(
-                        path + "/" + shorten(name),
-                        "Unknown field. Valid fields: %s.",
-                        new java.util.TreeSet<>(known));
+                        path + "/" + shorten(name), "Unknown field. Valid fields: %s.", new java.util.TreeSet<>(known));
             }
         });
     }

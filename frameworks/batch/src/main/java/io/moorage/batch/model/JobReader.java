@@ -86,7 +86,8 @@ public final class JobReader {
             for (var other : List.of("command", "array")) {
                 if (fields.has(other)) {
                     fields.invalid(
-                            other, "Cannot be combined with 'tasks', which lists one command per task. Use either 'tasks' or 'command' with 'array'.");
+                            other,
+                            "Cannot be combined with 'tasks', which lists one command per task. Use either 'tasks' or 'command' with 'array'.");
                 }
             }
             return readTasks(fields);
@@ -133,7 +134,8 @@ public final class JobReader {
         var at = retry.get();
         var attempts = at.integer("attempts", 1, JobLimits.ATTEMPTS_MAX);
         if (!at.has("attempts")) {
-            at.invalid("attempts", "Specify the total number of attempts per task, from 1 to %d.", JobLimits.ATTEMPTS_MAX);
+            at.invalid(
+                    "attempts", "Specify the total number of attempts per task, from 1 to %d.", JobLimits.ATTEMPTS_MAX);
         }
         var codes = new TreeSet<Integer>();
         for (var code : at.array("exitCodes", JobLimits.EXIT_CODE_MAX)) {

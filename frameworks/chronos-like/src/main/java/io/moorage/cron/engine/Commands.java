@@ -154,11 +154,12 @@ public final class Commands {
 
     private Optional<String> obstacle(Turn turn, Job job, Optional<Job> before) {
         if (state.quarantined(job.name())) {
-            return Optional.of("The stored record of job '%s' cannot be read. Delete the job first.".formatted(job.name()));
+            return Optional.of(
+                    "The stored record of job '%s' cannot be read. Delete the job first.".formatted(job.name()));
         }
         if (before.isEmpty() && state.jobCount() >= JOBS_MAX) {
-            return Optional.of("The limit of %d jobs has been reached. Delete finished jobs first."
-                    .formatted(JOBS_MAX));
+            return Optional.of(
+                    "The limit of %d jobs has been reached. Delete finished jobs first.".formatted(JOBS_MAX));
         }
         if (!state.roles().hasRoom(job.definition().role())) {
             return Optional.of(RoleUse.noRoom(job.definition().role()));

@@ -44,7 +44,9 @@ final class Explanation {
         }
         return switch (job.definition().trigger()) {
             case Trigger.Scheduled scheduled ->
-                job.nextSlot().map("The next run is scheduled for %s."::formatted).orElse("No more runs are scheduled.");
+                job.nextSlot()
+                        .map("The next run is scheduled for %s."::formatted)
+                        .orElse("No more runs are scheduled.");
             case Trigger.Dependent dependent ->
                 "The job runs after its parents %s succeed. Succeeded since the last run: %s."
                         .formatted(dependent.parents(), job.progress().succeeded());

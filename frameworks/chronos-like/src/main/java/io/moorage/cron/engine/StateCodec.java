@@ -146,7 +146,8 @@ final class StateCodec {
     }
 
     private static Run readRun(TaskId taskId, JsonNode json) {
-        var named = Run.named(taskId.value()).orElseThrow(() -> new IllegalArgumentException("the record key does not identify a run"));
+        var named = Run.named(taskId.value())
+                .orElseThrow(() -> new IllegalArgumentException("the record key does not identify a run"));
         return new Run(
                 named.job(),
                 named.due(),

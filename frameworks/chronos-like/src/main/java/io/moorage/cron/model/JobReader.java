@@ -203,7 +203,8 @@ public final class JobReader {
             var name = variable.text("name", "", JobLimits.TEXT_LENGTH_MAX);
             if (name.isEmpty() || name.indexOf('=') >= 0) {
                 job.wrong(
-                        "Invalid environment variable name '%.60s': must not be empty or contain an equals sign.", name);
+                        "Invalid environment variable name '%.60s': must not be empty or contain an equals sign.",
+                        name);
             }
             environment.put(name, variable.text("value", "", JobLimits.TEXT_LENGTH_MAX));
         }

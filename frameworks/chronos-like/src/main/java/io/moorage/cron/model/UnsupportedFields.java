@@ -38,7 +38,8 @@ final class UnsupportedFields {
         new TreeMap<>(harmless).forEach((name, isHarmless) -> {
             if (fields.has(name) && !isHarmless.test(fields.node().get(name))) {
                 fields.wrong(
-                        "Field '%s' is not supported yet. Remove the field, or run this job on another scheduler.", name);
+                        "Field '%s' is not supported yet. Remove the field, or run this job on another scheduler.",
+                        name);
             }
         });
     }

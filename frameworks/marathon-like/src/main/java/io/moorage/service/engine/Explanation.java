@@ -37,14 +37,17 @@ public record Explanation(
         var sentences = new ArrayList<String>();
         long running =
                 instances.stream().filter(i -> i.running() && !i.stopping()).count();
-        sentences.add(
-                (app.definition().instances() == 1 ? "%d of %d instance running." : "%d of %d instances running.").formatted(running, app.definition().instances()));
+        sentences.add((app.definition().instances() == 1 ? "%d of %d instance running." : "%d of %d instances running.")
+                .formatted(running, app.definition().instances()));
         long stopping = instances.stream().filter(Instance::stopping).count();
         if (stopping > 0) {
-            sentences.add("%s stopping and will count toward placement until terminated.".formatted(instancesAre(stopping)));
+            sentences.add(
+                    "%s stopping and will count toward placement until terminated.".formatted(instancesAre(stopping)));
         }
         if (unheardOf > 0) {
-            sentences.add((unheardOf == 1 ? "Keeping %d instance on an agent that has not reregistered since this master became leader." : "Keeping %d instances on agents that have not reregistered since this master became leader.")
+            sentences.add((unheardOf == 1
+                            ? "Keeping %d instance on an agent that has not reregistered since this master became leader."
+                            : "Keeping %d instances on agents that have not reregistered since this master became leader.")
                     .formatted(unheardOf));
         }
         var pending = waiting == 0
@@ -70,8 +73,8 @@ public record Explanation(
             return;
         }
         var refused = ledger.sentences();
-        sentences.add(
-                "%s waiting for a matching offer; %d %s did not match.".formatted(instancesAre(waiting), refused.size(), refused.size() == 1 ? "agent" : "agents"));
+        sentences.add("%s waiting for a matching offer; %d %s did not match."
+                .formatted(instancesAre(waiting), refused.size(), refused.size() == 1 ? "agent" : "agents"));
         sentences.addAll(refused);
     }
 

@@ -159,7 +159,8 @@ final class JointChange {
     private Optional<Refusal> judge(AppDefinition given, Optional<App> current) {
         if (current.isEmpty() && state.quarantined(given.id())) {
             return Optional.of(Refusal.of(
-                    Kind.DUPLICATE, "The stored record of app '%s' cannot be read. Delete the app first.".formatted(given.id())));
+                    Kind.DUPLICATE,
+                    "The stored record of app '%s' cannot be read. Delete the app first.".formatted(given.id())));
         }
         if (current.isEmpty() && apps >= Commands.APPS_MAX) {
             return Optional.of(Refusal.of(

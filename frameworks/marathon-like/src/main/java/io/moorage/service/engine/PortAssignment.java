@@ -68,6 +68,7 @@ final class PortAssignment {
             }
             rest -= range.count();
         }
-        throw new IllegalArgumentException("Not enough ports: %d offered, %d needed.".formatted(offered.count(), index + 1));
+        throw new IllegalArgumentException(
+                "Not enough ports: %d offered, %d needed.".formatted(offered.count(), index + 1));
     }
 }

@@ -133,9 +133,7 @@ public final class AppReader {
                 .filter(name -> name.indexOf('=') >= 0)
                 .findFirst()
                 .ifPresent(name -> app.invalidAt(
-                        "env",
-                        "Variable name '%s' must not contain an equals sign.",
-                        Cursor.shorten(name)));
+                        "env", "Variable name '%s' must not contain an equals sign.", Cursor.shorten(name)));
         return env;
     }
 
@@ -160,7 +158,9 @@ public final class AppReader {
         if (app.has("unreachableStrategy")
                 && app.node().get("unreachableStrategy").isTextual()) {
             if (!app.node().get("unreachableStrategy").textValue().equals("disabled")) {
-                app.invalidAt("unreachableStrategy", "Must be \"disabled\" or an object with inactiveAfterSeconds and expungeAfterSeconds.");
+                app.invalidAt(
+                        "unreachableStrategy",
+                        "Must be \"disabled\" or an object with inactiveAfterSeconds and expungeAfterSeconds.");
             }
             return new UnreachableStrategy.Disabled();
         }

@@ -56,7 +56,8 @@ final class ContainerReader {
     private static List<Volume> readVolumes(Cursor container, String image) {
         var volumes = container.objects("volumes", AppLimits.VOLUMES_MAX);
         if (!volumes.isEmpty() && image.isEmpty()) {
-            container.invalidAt("volumes", "Volumes require a container image. Specify an image or remove the volumes.");
+            container.invalidAt(
+                    "volumes", "Volumes require a container image. Specify an image or remove the volumes.");
         }
         return volumes.stream().map(ContainerReader::readVolume).toList();
     }

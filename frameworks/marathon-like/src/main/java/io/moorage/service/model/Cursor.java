@@ -194,10 +194,7 @@ final class Cursor {
         }
         if (object.get().node.size() > max) {
             invalidAt(
-                    name,
-                    "Too many entries: %d (limit %d).",
-                    object.get().node.size(),
-                    max);
+                    name, "Too many entries: %d (limit %d).", object.get().node.size(), max);
             return texts;
         }
         for (var entry : object.get().node.properties()) {

@@ -61,7 +61,11 @@ public final class GroupReader {
         }
         var path = readPath(group, parent);
         if (path.isPresent() && !parent.isParentOf(path.get())) {
-            group.invalidAt("id", "Group '%s' is not a direct child of '%s'. Use only the last segment of its ID.", path.get(), parent);
+            group.invalidAt(
+                    "id",
+                    "Group '%s' is not a direct child of '%s'. Use only the last segment of its ID.",
+                    path.get(),
+                    parent);
             return Optional.empty();
         }
         return path.map(found -> readGroup(group, found));

@@ -57,7 +57,11 @@ final class HealthCheckReader {
         }
         int index = portIndex.orElse(0);
         if (index >= portCount) {
-            check.invalidAt("portIndex", "Port index %d is out of range (ports defined: %d). Indices start at 0.", index, portCount);
+            check.invalidAt(
+                    "portIndex",
+                    "Port index %d is out of range (ports defined: %d). Indices start at 0.",
+                    index,
+                    portCount);
         }
         return Optional.of(index);
     }

@@ -257,6 +257,7 @@ public final class AgentRoutes {
     private static void broken(RoutingContext context) {
         LOGGER.error(
                 "'{} {}' failed.", context.request().method(), context.request().path(), context.failure());
-        new Refused(500, "Internal error while handling the request. See the agent log for details.").answer(context.response());
+        new Refused(500, "Internal error while handling the request. See the agent log for details.")
+                .answer(context.response());
     }
 }

@@ -119,7 +119,9 @@ public final class CallerGate implements Handler<RoutingContext> {
             case 403 -> throw new RefusedException(403, "403 Forbidden.");
             default ->
                 throw new RefusedException(
-                        503, "Cannot authenticate the request yet: the master returned status %d. Try again.".formatted(said.status));
+                        503,
+                        "Cannot authenticate the request yet: the master returned status %d. Try again."
+                                .formatted(said.status));
         };
     }
 

@@ -53,7 +53,8 @@ public record Recovery(AgentImage image, long lastNumber, List<String> reports) 
             boolean complete =
                     scan.records().stream().anyMatch(record -> record.type() == RecordFormat.TYPE_SNAPSHOT_END);
             if (!complete) {
-                reports.add("Snapshot '%s' is truncated; tasks in the missing part cannot be recovered.".formatted(file));
+                reports.add(
+                        "Snapshot '%s' is truncated; tasks in the missing part cannot be recovered.".formatted(file));
             }
             for (var record : scan.records()) {
                 if (record.type() == RecordFormat.TYPE_RECORD) {
@@ -87,8 +88,9 @@ public record Recovery(AgentImage image, long lastNumber, List<String> reports) 
                         .formatted(damage.from(), damage.to() - 1, file, quarantine(file, damage)));
             }
             if (scan.tornBytes() > 0) {
-                reports.add("Found an incomplete %d-byte record at the end of '%s'; this is expected if a crash interrupted the last write."
-                        .formatted(scan.tornBytes(), file));
+                reports.add(
+                        "Found an incomplete %d-byte record at the end of '%s'; this is expected if a crash interrupted the last write."
+                                .formatted(scan.tornBytes(), file));
             }
             return scan;
         }

@@ -106,8 +106,7 @@ final class ContainerCreation {
             return;
         }
         if (info.network() != ContainerInfo.Network.BRIDGE) {
-            throw new IllegalArgumentException(
-                    "port mappings require network BRIDGE, not " + info.network());
+            throw new IllegalArgumentException("port mappings require network BRIDGE, not " + info.network());
         }
         var ports = new Ports();
         var exposed = new ArrayList<ExposedPort>();

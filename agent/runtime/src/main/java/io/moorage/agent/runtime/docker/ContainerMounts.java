@@ -45,8 +45,7 @@ final class ContainerMounts {
 
     private static Path source(Path sandbox, Volume volume) throws IOException {
         if (volume.hostPath().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the volume at '%s' has no host path".formatted(volume.containerPath()));
+            throw new IllegalArgumentException("the volume at '%s' has no host path".formatted(volume.containerPath()));
         }
         var source = sandbox.resolve(volume.hostPath()).normalize();
         if (!Path.of(volume.hostPath()).isAbsolute()) {

@@ -48,7 +48,8 @@ public record DockerConfig(
                             .formatted(ip));
         }
         if (startsMax < 1) {
-            throw new IllegalArgumentException("The limit on concurrent container starts must be at least 1; got %d.".formatted(startsMax));
+            throw new IllegalArgumentException(
+                    "The limit on concurrent container starts must be at least 1; got %d.".formatted(startsMax));
         }
     }
 

@@ -93,9 +93,8 @@ final class DockerParameters {
             case "user" -> create.withUser(value);
             case "workdir" -> create.withWorkingDir(value);
             default ->
-                throw new IllegalArgumentException(
-                        "Docker parameter '%s' is not allowed; allowed parameters: %s"
-                                .formatted(parameter.key(), String.join(", ", ALLOWED)));
+                throw new IllegalArgumentException("Docker parameter '%s' is not allowed; allowed parameters: %s"
+                        .formatted(parameter.key(), String.join(", ", ALLOWED)));
         }
     }
 
@@ -159,7 +158,7 @@ final class DockerParameters {
     }
 
     private static IllegalArgumentException nonsense(Parameter parameter, String expected) {
-        return new IllegalArgumentException(
-                "Docker parameter '%s' has invalid value '%s'; expected %s".formatted(parameter.key(), parameter.value(), expected));
+        return new IllegalArgumentException("Docker parameter '%s' has invalid value '%s'; expected %s"
+                .formatted(parameter.key(), parameter.value(), expected));
     }
 }

@@ -66,7 +66,9 @@ final class EngineWatch implements AutoCloseable {
     private void lost(String why) {
         if (closed.getCount() > 0 && !outOfSight) {
             outOfSight = true;
-            LOG.warn("Lost the connection to the Docker engine ({}). Container status updates will resume after reconnecting.", why);
+            LOG.warn(
+                    "Lost the connection to the Docker engine ({}). Container status updates will resume after reconnecting.",
+                    why);
         }
     }
 

@@ -123,8 +123,8 @@ final class EngineWork implements AutoCloseable {
                     return;
                 } catch (EngineUnavailableException e) {
                     if (System.nanoTime() - until > 0) {
-                        outcome.accept(
-                                failed("the Docker engine is not responding (%s). Start Docker".formatted(e.getMessage())));
+                        outcome.accept(failed(
+                                "the Docker engine is not responding (%s). Start Docker".formatted(e.getMessage())));
                         return;
                     }
                     if (!told) {

@@ -54,7 +54,8 @@ final class LogFiles implements AutoCloseable {
             int version = buffer.flip().getInt();
             if (version > VERSION) {
                 throw new IOException(
-                        "the log position file has version %d and was written by a newer agent; run the newer agent".formatted(version));
+                        "the log position file has version %d and was written by a newer agent; run the newer agent"
+                                .formatted(version));
             }
             stdout.resume(buffer);
             stderr.resume(buffer);

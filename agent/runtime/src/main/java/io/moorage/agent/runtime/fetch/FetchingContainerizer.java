@@ -111,7 +111,9 @@ public final class FetchingContainerizer implements Containerizer {
         } else {
             thread.interrupt();
             listener.on(new ContainerEvent.Exited(
-                    containerId, new ExitStatus.Signalled(signal), "The task was killed while its files were being fetched."));
+                    containerId,
+                    new ExitStatus.Signalled(signal),
+                    "The task was killed while its files were being fetched."));
         }
     }
 

@@ -92,9 +92,7 @@ public final class CgroupIsolator implements Isolator {
         var unknown = containers();
         known.forEach(config -> unknown.remove(config.containerId()));
         for (var containerId : unknown) {
-            LOG.info(
-                    "Removing the processes and cgroups of orphaned container '{}'.",
-                    containerId.value());
+            LOG.info("Removing the processes and cgroups of orphaned container '{}'.", containerId.value());
         }
         remove(unknown);
     }
@@ -155,10 +153,9 @@ public final class CgroupIsolator implements Isolator {
     @Override
     public Optional<Limitation> limitation(ContainerId containerId) {
         return cgroups.filter(present -> present.outOfMemoryKills(containerId) > 0)
-                .map(
-                        present -> new Limitation(
-                                new ExitStatus.OutOfMemory(),
-                                "Killed by the kernel for exceeding the memory limit. Increase 'mem' or reduce memory usage."));
+                .map(present -> new Limitation(
+                        new ExitStatus.OutOfMemory(),
+                        "Killed by the kernel for exceeding the memory limit. Increase 'mem' or reduce memory usage."));
     }
 
     @Override

@@ -138,7 +138,8 @@ final class CgroupSearch {
             var lines = Files.readAllLines(file);
             if (lines.isEmpty() || !lines.getFirst().equals(HEADER)) {
                 throw new IOException(
-                        "'%s' does not start with '%s'; the file is corrupt or was written by a newer version".formatted(file, HEADER));
+                        "'%s' does not start with '%s'; the file is corrupt or was written by a newer version"
+                                .formatted(file, HEADER));
             }
             var bases = new TreeMap<String, Path>();
             for (var line : lines.subList(1, lines.size())) {

@@ -101,9 +101,7 @@ final class ContainerEnding implements AutoCloseable {
                 order.then().run();
             } catch (RuntimeException e) {
                 LOG.error(
-                        "Cleanup of container '{}' failed.",
-                        order.containerId().value(),
-                        e);
+                        "Cleanup of container '{}' failed.", order.containerId().value(), e);
             }
         }
         return look;

@@ -31,7 +31,8 @@ public record ProcessConfig(
     public ProcessConfig {
         keeperClasspath = List.copyOf(keeperClasspath);
         if (startsMax < 1) {
-            throw new IllegalArgumentException("The limit on concurrent container starts must be at least 1; got %d.".formatted(startsMax));
+            throw new IllegalArgumentException(
+                    "The limit on concurrent container starts must be at least 1; got %d.".formatted(startsMax));
         }
     }
 

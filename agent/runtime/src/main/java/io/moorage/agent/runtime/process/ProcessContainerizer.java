@@ -307,7 +307,8 @@ public final class ProcessContainerizer implements Containerizer {
                 }
             }
             case ENDING, EXITED, FAILED ->
-                LOG.debug("Container '{}' has already terminated.", container.id().value());
+                LOG.debug(
+                        "Container '{}' has already terminated.", container.id().value());
         }
     }
 

@@ -49,13 +49,15 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
                 throw new IOException("volume '%s' does not exist on this host".formatted(folder));
             }
             if (!link.startsWith(sandbox) || link.equals(sandbox)) {
-                throw new IOException("the volume at '%s' points outside the sandbox".formatted(volume.containerPath()));
+                throw new IOException(
+                        "the volume at '%s' points outside the sandbox".formatted(volume.containerPath()));
             }
             if (user.isPresent()) {
                 handOver(folder, user.get());
                 if (!user.get().perform(sandbox, link(sandbox.relativize(link), folder), LINKING_MAX)) {
-                    throw new IOException("failed to link the volume at '%s' in the sandbox; check whether the path already exists"
-                            .formatted(volume.containerPath()));
+                    throw new IOException(
+                            "failed to link the volume at '%s' in the sandbox; check whether the path already exists"
+                                    .formatted(volume.containerPath()));
                 }
             } else {
                 Files.createDirectories(link.getParent());
