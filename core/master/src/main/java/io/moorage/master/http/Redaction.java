@@ -19,6 +19,9 @@ final class Redaction {
     /** What precedes a name: a quote, or the start of a reservation, as in {@code cpus(eng)} and {@code (DYNAMIC,eng)}. */
     private static final Pattern BEFORE_NAME = Pattern.compile("'|\\((?:STATIC,|DYNAMIC,)?");
 
+    /** Each name in {@code role 'a'} or {@code roles: 'a', 'b'}. Role names contain no whitespace. */
+    private static final Pattern NAMED_ROLE = Pattern.compile("(?:\\broles?:?|\\G,) '(\\S+)'");
+
     /** Replaces a JSON value that is a hidden name. Clients may compare against it. */
     private static final String ANOTHER = "another's";
 
@@ -26,8 +29,10 @@ final class Redaction {
     private static final String HIDDEN = "<hidden>";
 
     private final NavigableSet<String> hidden = new TreeSet<>();
+    private final Sight sight;
 
     private Redaction(ClusterState state, Sight sight) {
+        this.sight = sight;
         for (var framework : state.decided().frameworks().values()) {
             if (!sight.framework(framework.info())) {
                 hidden.add(framework.id().value());
@@ -56,6 +61,9 @@ final class Redaction {
     }
 
     private JsonObject redacted(JsonObject object) {
+        if (object.getValue("role") instanceof String role && isHiddenRole(role)) {
+            hidden.add(role);
+        }
         var copy = new JsonObject();
         object.forEach(field -> copy.put(field.getKey(), redacted(field.getValue())));
         return copy;
@@ -77,6 +85,13 @@ final class Redaction {
 
     /** Tries every quote as the start of a name. Quotes cannot be paired, because both prose and names may contain apostrophes. */
     private String redactedMessage(String text) {
+        // Recent decisions can name roles that are no longer in the state.
+        NAMED_ROLE
+                .matcher(text)
+                .results()
+                .map(role -> role.group(1))
+                .filter(this::isHiddenRole)
+                .forEach(hidden::add);
         var result = new StringBuilder();
         var before = BEFORE_NAME.matcher(text);
         int position = 0;
@@ -89,6 +104,14 @@ final class Redaction {
             }
         }
         return result.append(text, position, text.length()).toString();
+    }
+
+    private boolean isHiddenRole(String name) {
+        try {
+            return !sight.role(new Role(name));
+        } catch (IllegalArgumentException notARole) {
+            return false;
+        }
     }
 
     /** The end of the longest hidden name at {@code start}, or {@code start} if there is none. A truncated message may end mid-name. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Quota;
+import io.moorage.api.Reservation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
@@ -18,6 +19,7 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Explanation;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.explain.Question.Subject;
+import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.OneAtATime;
 import io.moorage.engine.scene.RandomPlay;
@@ -70,11 +72,11 @@ class RedactionTest {
 
         assertThat(covered)
                 .contains("framework-not-connected", "role-not-subscribed", "suppressed", "enough-offers")
-                .contains("below-minimum", "nothing-free", "too-little-free", "slice-too-small", "revocable")
-                .contains("quota-limit", "kept-for-guarantees", "reserved-for-others", "left-by-allocator")
+                .contains("below-minimum", "nothing-free", "too-little-free", "slice-too-small")
+                .contains("kept-for-guarantees", "reserved-for-others", "left-by-allocator")
                 .contains("gpus", "region", "offer-constraints")
                 .contains("connect", "subscribe", "revive", "pass-rule", "ask-for-larger-offers", "free-on-agent")
-                .contains("answer-offer", "unreserve", "wait-until", "raise-limit", "lower-guarantee")
+                .contains("answer-offer", "unreserve", "wait-until", "lower-guarantee")
                 .contains("OFFERED", "SHARED", "REFUSED", "SUPPRESSED", "REVIVED");
     }
 
@@ -101,6 +103,34 @@ class RedactionTest {
         assertNamesHidden(scene, "preempted");
 
         assertThat(covered).contains("PREEMPTED", "kept-for-preemption");
+    }
+
+    @Test
+    void shouldHideARoleThatIsAtItsLimit() {
+        var scene = new Scene();
+        var limit = new Quota(new TreeMap<>(), new TreeMap<>(Map.of(Resources.CPUS, Scalar.of(2))));
+        scene.submit(new Command.SetQuotas(new Ticket(1), Map.of(ENG, limit), true));
+        new FakeFramework(scene, "p0").in("eng").subscribe();
+        scene.agent("host");
+
+        assertNamesHidden(scene, "quota limit");
+
+        assertThat(covered).contains("quota-limit", "raise-limit");
+    }
+
+    @Test
+    void shouldHideAFrameworkThatLacksACapability() {
+        var scene = new Scene();
+        var refined = Resources.of(4, 1024, 0)
+                .reserve(Reservation.fixed(ENG))
+                .reserve(Reservation.dynamic(new Role("eng/ops1"), Optional.empty()));
+        new FakeAgent(scene, "host").has(refined.plus(Resources.of(4, 1024, 0))).register();
+        new FakeFramework(scene, "p1").in("ops").subscribe(); // is offered everything that is unreserved
+        new FakeFramework(scene, "p0").in("eng/ops1").subscribe();
+
+        assertNamesHidden(scene, "refined reservation");
+
+        assertThat(covered).contains("revocable");
     }
 
     @Test
@@ -145,6 +175,12 @@ class RedactionTest {
     @Test
     void shouldHideATruncatedName() {
         assertThat(redacted("role 'o'bri")).isEqualTo("role '<hidden>");
+    }
+
+    @Test
+    void shouldHideRolesThatAreNoLongerInUse() {
+        assertThat(redacted("for roles: 'old', 'engine', 'older'"))
+                .isEqualTo("for roles: '<hidden>', 'engine', '<hidden>'");
     }
 
     @Test
