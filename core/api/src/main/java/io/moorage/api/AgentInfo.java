@@ -1,9 +1,12 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The description that an agent sends when it registers.
@@ -15,6 +18,7 @@ import java.util.TreeMap;
  * @param attributes the agent's attributes, sorted by name
  * @param version the agent's software version
  * @param domain the agent's fault domain, if configured
+ * @param capabilities the features that the agent supports; empty for an agent of the first release
  */
 public record AgentInfo(
         String hostname,
@@ -23,11 +27,29 @@ public record AgentInfo(
         Resources resources,
         SortedMap<String, Value> attributes,
         String version,
-        Optional<FaultDomain> domain) {
+        Optional<FaultDomain> domain,
+
+        @Compatible("An older master sends nothing that needs a capability.")
+        SortedSet<String> capabilities) {
     public AgentInfo {
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // What was written before there were domains leaves it out, and a codec then gives null.
         domain = domain == null ? Optional.empty() : domain;
+        capabilities = capabilities == null || capabilities.isEmpty()
+                ? Collections.emptySortedSet()
+                : Collections.unmodifiableSortedSet(new TreeSet<>(capabilities));
+    }
+
+    /** Creates an agent that advertises no capabilities. */
+    public AgentInfo(
+            String hostname,
+            String ip,
+            int port,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            String version,
+            Optional<FaultDomain> domain) {
+        this(hostname, ip, port, resources, attributes, version, domain, Collections.emptySortedSet());
     }
 
     /** Creates a description without a fault domain. */
@@ -58,6 +80,6 @@ public record AgentInfo(
 
     /** Returns a copy with the given resources. */
     public AgentInfo with(Resources others) {
-        return new AgentInfo(hostname, ip, port, others, attributes, version, domain);
+        return new AgentInfo(hostname, ip, port, others, attributes, version, domain, capabilities);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.TypeName;
 import java.util.Optional;
 
 /**
@@ -8,12 +9,15 @@ import java.util.Optional;
  */
 public sealed interface CheckStatus {
     /** The exit code of a command check. */
+    @TypeName("Command")
     record Command(Optional<Integer> exitCode) implements CheckStatus {}
 
     /** The response status of an HTTP check. */
+    @TypeName("Http")
     record Http(Optional<Integer> statusCode) implements CheckStatus {}
 
     /** The outcome of a TCP check's connection attempt. */
+    @TypeName("Tcp")
     record Tcp(Optional<Boolean> succeeded) implements CheckStatus {}
 
     /** Returns an empty result of the type that matches the check's probe. */

@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.TypeName;
 import java.time.Duration;
 
 /**
@@ -23,11 +24,14 @@ public record HealthCheck(
     public sealed interface Probe {}
 
     /** An HTTP probe, which succeeds on a status from 200 to 399. */
+    @TypeName("Http")
     public record Http(String scheme, int port, String path) implements Probe {}
 
     /** A TCP probe, which succeeds if a connection opens. */
+    @TypeName("Tcp")
     public record Tcp(int port) implements Probe {}
 
     /** A command probe, which succeeds on exit code 0. */
+    @TypeName("Command")
     public record Command(CommandInfo command) implements Probe {}
 }

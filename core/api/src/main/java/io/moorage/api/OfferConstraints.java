@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.TypeName;
 import java.util.List;
 
 /**
@@ -63,6 +64,7 @@ public record OfferConstraints(List<Group> groups) {
     public sealed interface Selector {}
 
     /** Selects an agent attribute by name. */
+    @TypeName("Attribute")
     public record Attribute(String name) implements Selector {
         public Attribute {
             if (name.isEmpty()) {
@@ -77,6 +79,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Selects the agent's hostname. */
+    @TypeName("Hostname")
     public record Hostname() implements Selector {
         @Override
         public String toString() {
@@ -85,6 +88,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Selects the agent's region, which is absent if the agent has no fault domain. */
+    @TypeName("Region")
     public record Region() implements Selector {
         @Override
         public String toString() {
@@ -93,6 +97,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Selects the agent's zone, which is absent if the agent has no fault domain. */
+    @TypeName("Zone")
     public record Zone() implements Selector {
         @Override
         public String toString() {
@@ -107,6 +112,7 @@ public record OfferConstraints(List<Group> groups) {
     public sealed interface Predicate {}
 
     /** Holds if the property is present. */
+    @TypeName("Exists")
     public record Exists() implements Predicate {
         @Override
         public String toString() {
@@ -115,6 +121,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Holds if the property is absent. */
+    @TypeName("NotExists")
     public record NotExists() implements Predicate {
         @Override
         public String toString() {
@@ -123,6 +130,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Holds if the property is present and equals the value. */
+    @TypeName("TextEquals")
     public record TextEquals(String value) implements Predicate {
         public TextEquals {
             requireLength(value);
@@ -135,6 +143,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Holds if the property is absent or differs from the value. */
+    @TypeName("TextNotEquals")
     public record TextNotEquals(String value) implements Predicate {
         public TextNotEquals {
             requireLength(value);
@@ -147,6 +156,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Holds if the property is present and fully matches the RE2 pattern. */
+    @TypeName("TextMatches")
     public record TextMatches(String regex) implements Predicate {
         public TextMatches {
             requireLength(regex);
@@ -159,6 +169,7 @@ public record OfferConstraints(List<Group> groups) {
     }
 
     /** Holds if the property is absent or does not fully match the RE2 pattern. */
+    @TypeName("TextNotMatches")
     public record TextNotMatches(String regex) implements Predicate {
         public TextNotMatches {
             requireLength(regex);

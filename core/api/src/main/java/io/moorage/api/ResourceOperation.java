@@ -1,6 +1,7 @@
 package io.moorage.api;
 
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.format.TypeName;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ public sealed interface ResourceOperation {
      *     without their last reservation
      * @param resources the resources after the operation
      */
+    @TypeName("Reserve")
     record Reserve(Optional<Resources> source, Resources resources) implements ResourceOperation {
         /** Creates an operation that adds the last reservation of the given resources. */
         public Reserve(Resources resources) {
@@ -41,6 +43,7 @@ public sealed interface ResourceOperation {
      *
      * @param resources the resources before the operation
      */
+    @TypeName("Unreserve")
     record Unreserve(Resources resources) implements ResourceOperation {
         @Override
         public Resources consumed() {
@@ -58,6 +61,7 @@ public sealed interface ResourceOperation {
      *
      * @param volumes the volumes to create
      */
+    @TypeName("Create")
     record Create(Resources volumes) implements ResourceOperation {
         @Override
         public Resources consumed() {
@@ -75,6 +79,7 @@ public sealed interface ResourceOperation {
      *
      * @param volumes the volumes to destroy, including every held copy
      */
+    @TypeName("Destroy")
     record Destroy(Resources volumes) implements ResourceOperation {
         @Override
         public Resources consumed() {
@@ -92,6 +97,7 @@ public sealed interface ResourceOperation {
      *
      * @param volume the volume before the operation
      */
+    @TypeName("Grow")
     record Grow(Resource volume, Scalar addition) implements ResourceOperation {
         /**
          * Returns an operation that adds the given disk resource to the volume.
@@ -123,6 +129,7 @@ public sealed interface ResourceOperation {
      *
      * @param volume the volume before the operation
      */
+    @TypeName("Shrink")
     record Shrink(Resource volume, Scalar subtraction) implements ResourceOperation {
         @Override
         public Resources consumed() {

@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.TypeName;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +16,7 @@ public sealed interface Value {
      *
      * @param thousandths the amount multiplied by 1,000
      */
+    @TypeName("Scalar")
     record Scalar(long thousandths) implements Value {
         /** The maximum amount of one resource, 9 * 10^12 units. The limit keeps cluster-wide sums exact. */
         public static final double UNITS_MAX = 9e12;
@@ -39,6 +41,7 @@ public sealed interface Value {
     }
 
     /** A set of closed integer intervals. The constructor sorts them and merges those that overlap or touch. */
+    @TypeName("Ranges")
     record Ranges(List<Range> ranges) implements Value {
         public Ranges {
             ranges = coalesce(ranges);
@@ -96,6 +99,7 @@ public sealed interface Value {
     }
 
     /** A sorted set of strings, corresponding to Mesos' SET. */
+    @TypeName("Items")
     record Items(SortedSet<String> items) implements Value {
         public Items {
             items = Collections.unmodifiableSortedSet(new TreeSet<>(items));
@@ -108,6 +112,7 @@ public sealed interface Value {
     }
 
     /** A text value, allowed only for attributes. */
+    @TypeName("Text")
     record Text(String text) implements Value {
         @Override
         public String toString() {

@@ -36,7 +36,7 @@ public final class RecordCodec<T> {
             return writer.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(
-                    "A %s cannot be written: this is a bug in its record.".formatted(type.getName()), e);
+                    "Cannot encode %s. This is a bug in the record type.".formatted(type.getName()), e);
         }
     }
 
@@ -58,12 +58,12 @@ public final class RecordCodec<T> {
         try {
             T value = reader.readValue(bytes, offset, length);
             if (value == null) {
-                throw new CodecException("Expected a %s, but found null.".formatted(type.getSimpleName()), null);
+                throw new CodecException("Cannot decode %s: the value is null.".formatted(type.getSimpleName()), null);
             }
             return value;
         } catch (IOException | IllegalArgumentException e) {
             throw new CodecException(
-                    "Expected a %s in %d bytes, but: %s".formatted(type.getSimpleName(), length, firstLine(e)), e);
+                    "Cannot decode %s from %d bytes: %s".formatted(type.getSimpleName(), length, firstLine(e)), e);
         }
     }
 

@@ -126,7 +126,7 @@ public final class ResourceJsonReader {
             if (item.isTextual()) {
                 return item.textValue();
             }
-            throw wrong("texts as items");
+            throw wrong("strings as items");
         })));
     }
 
@@ -243,7 +243,7 @@ public final class ResourceJsonReader {
     private Optional<String> text(JsonNode parent, String field) {
         var value = parent.get(field);
         if (value != null && !value.isTextual()) {
-            throw wrong("a text as '%s'".formatted(field));
+            throw wrong("a string as '%s'".formatted(field));
         }
         return Optional.ofNullable(value).map(JsonNode::textValue);
     }

@@ -102,7 +102,7 @@ public final class ResourceJsonWriter {
                 out.writeEndArray();
                 out.writeEndObject();
             }
-            case Value.Text text -> throw new IllegalStateException("A resource is a text: " + text);
+            case Value.Text text -> throw new IllegalStateException("A resource cannot have a text value: " + text);
         }
     }
 

@@ -11,12 +11,13 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import io.moorage.api.format.TypeName;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a member of a sealed family with its simple class name in the field {@code @}, and reads only the family's own
+ * Writes a member of a sealed family with its {@link TypeName} in the field {@code @}, and reads only the family's own
  * members: no class name of the wire is ever looked up. Only record components are fields; derived getters are not.
  */
 final class SealedFamilyIntrospector extends JacksonAnnotationIntrospector {
@@ -72,8 +73,14 @@ final class SealedFamilyIntrospector extends JacksonAnnotationIntrospector {
             if (isFamily(member)) {
                 collect(member, members);
             } else {
-                members.add(new NamedType(member, member.getSimpleName()));
+                members.add(new NamedType(member, name(member)));
             }
         }
+    }
+
+    /** Types outside Moorage's formats may omit the annotation; the compatibility tests require it on all others. */
+    private static String name(Class<?> member) {
+        var name = member.getAnnotation(TypeName.class);
+        return name == null ? member.getSimpleName() : name.value();
     }
 }

@@ -105,8 +105,7 @@ final class ValueModule extends SimpleModule {
         public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
             var text = in.getValueAsString();
             if (text == null) {
-                return context.reportInputMismatch(
-                        Object.class, "An id is a string, but this is %s.", in.currentToken());
+                return context.reportInputMismatch(Object.class, "An ID must be a string; got %s.", in.currentToken());
             }
             return maker.make(text);
         }
@@ -143,7 +142,8 @@ final class ValueModule extends SimpleModule {
                         .findConstructor(type, MethodType.methodType(void.class, String.class))
                         .asType(MethodType.methodType(Object.class, String.class));
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("%s is an id and must have one public string.".formatted(type), e);
+                throw new IllegalStateException(
+                        "ID type %s must have a public constructor that takes a string.".formatted(type), e);
             }
         }
 
@@ -153,7 +153,7 @@ final class ValueModule extends SimpleModule {
             } catch (IllegalArgumentException e) {
                 throw new CodecException(String.valueOf(e.getMessage()), e);
             } catch (Throwable e) {
-                throw new IllegalStateException("An id's constructor failed in an unforeseen way.", e);
+                throw new IllegalStateException("Cannot construct an ID.", e);
             }
         }
     }

@@ -36,7 +36,7 @@ public final class VersionedCodec<T> {
         }
         if (bytes[0] > version) {
             throw new CodecException(
-                    "%s has version %d, this release reads up to %d. Start the newer release again."
+                    "%s has version %d, this release reads up to %d. Upgrade to the release that wrote it, or a newer one."
                             .formatted(what, bytes[0], version),
                     null);
         }

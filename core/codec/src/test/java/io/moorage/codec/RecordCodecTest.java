@@ -1,5 +1,6 @@
 package io.moorage.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.Value;
+import io.moorage.api.format.TypeName;
 import io.moorage.link.Frame;
 import io.moorage.link.LinkMessage;
 import io.moorage.link.ToAgent;
@@ -63,6 +65,20 @@ class RecordCodecTest {
     }
 
     private record Named(String name) {}
+
+    sealed interface Family {}
+
+    @TypeName("Original")
+    record Renamed(int size) implements Family {}
+
+    @Test
+    void shouldUseTheTypeNameInsteadOfTheClassName() throws Exception {
+        var json = RecordCodec.json(Family.class);
+        var bytes = "{\"@\":\"Original\",\"size\":1}".getBytes(UTF_8);
+
+        assertThat(json.encode(new Renamed(1))).isEqualTo(bytes);
+        assertThat(json.decode(bytes)).isEqualTo(new Renamed(1));
+    }
 
     @Test
     void shouldReadBackEverySealedMemberInsideAStatus() throws Exception {
@@ -125,7 +141,7 @@ class RecordCodecTest {
         assertThatThrownBy(() ->
                         json.decode("{\"@\":\"java.lang.Runtime\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("Expected a LinkMessage");
+                .hasMessageContaining("Cannot decode LinkMessage");
         assertThatThrownBy(() -> json.decode(
                         "{\"@\":\"Registered\",\"agentId\":\"a/b\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                 .isInstanceOf(CodecException.class)

@@ -23,14 +23,20 @@ public final class RegistrationCheck {
         Objects.requireNonNull(info.resources());
         int length = info.hostname().length();
         if (length < 1 || length > LinkProtocol.HOSTNAME_LENGTH_MAX) {
-            return Optional.of("An agent's hostname has 1 to %d characters, this one has %d."
+            return Optional.of("Cannot register the agent: its hostname must have 1 to %d characters; got %d."
                     .formatted(LinkProtocol.HOSTNAME_LENGTH_MAX, length));
         }
         if (info.ip().length() > LinkProtocol.HOSTNAME_LENGTH_MAX
                 || register.tasks().size() > TASKS_MAX) {
             return Optional.of(
-                    "An agent's address or its list of tasks is too long: at most %d characters and %d tasks."
+                    "Cannot register the agent: its address or task list is too long (limits: %d characters, %d tasks)."
                             .formatted(LinkProtocol.HOSTNAME_LENGTH_MAX, TASKS_MAX));
+        }
+        if (info.capabilities().size() > Capabilities.COUNT_MAX
+                || info.capabilities().stream().anyMatch(name -> name.length() > Capabilities.NAME_LENGTH_MAX)) {
+            return Optional.of(
+                    "Cannot register the agent: it may advertise at most %d capabilities of %d characters each."
+                            .formatted(Capabilities.COUNT_MAX, Capabilities.NAME_LENGTH_MAX));
         }
         for (var task : register.tasks()) {
             Objects.requireNonNull(task.frameworkId());
@@ -51,7 +57,7 @@ public final class RegistrationCheck {
             }
             if (!left.contains(held)) {
                 return Optional.of(
-                        "The agent's tasks hold more than it has: task '%s' needs %s of the %s that are left."
+                        "Cannot register the agent: its tasks use more resources than it has; task '%s' needs %s of the %s that are left."
                                 .formatted(task.task().taskId().value(), held, left));
             }
             left = left.minus(held);

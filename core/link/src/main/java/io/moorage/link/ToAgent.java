@@ -8,19 +8,40 @@ import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.format.Compatible;
+import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** What a master says. Every one may come twice; its frame carries the epoch, and an agent refuses an older one. */
 public sealed interface ToAgent extends LinkMessage {
     /** Answers {@link ToMaster.Hello}: this master leads in the frame's epoch. */
-    record Leading(String masterVersion) implements ToAgent {}
+    @TypeName("Leading")
+    record Leading(
+            String masterVersion,
+
+            @Compatible("An older agent sends nothing that needs a capability.")
+            SortedSet<String> capabilities)
+            implements ToAgent {
+        /** From a master that advertises no capabilities. */
+        public Leading(String masterVersion) {
+            this(masterVersion, new TreeSet<>());
+        }
+
+        public Leading {
+            capabilities = Capabilities.sorted(capabilities);
+        }
+    }
 
     /** Answers a {@link ToMaster.Register} without an id: this one is the agent's own for life. It registers again with it. */
+    @TypeName("Named")
     record Named(AgentId agentId) implements ToAgent {}
 
     /** The agent is admitted, and what it has is offered from now on. */
+    @TypeName("Registered")
     record Registered(AgentId agentId) implements ToAgent {}
 
     /**
@@ -28,12 +49,14 @@ public sealed interface ToAgent extends LinkMessage {
      *
      * @param fatal whether trying again is pointless: the agent says the sentence and ends
      */
+    @TypeName("Refused")
     record Refused(String sentence, boolean fatal) implements ToAgent {}
 
     /**
      * All that operations have made of the agent's resources, as the registry has it: it replaces what the agent knew. Volumes in
      * it are made, others are wiped.
      */
+    @TypeName("Converted")
     record Converted(Resources converted) implements ToAgent {}
 
     /**
@@ -42,6 +65,7 @@ public sealed interface ToAgent extends LinkMessage {
      *
      * @param told tasks whose end their frameworks have heard: the agent ends them, too, and says nothing more of them
      */
+    @TypeName("Drain")
     record Drain(Optional<DrainConfig> config, List<TaskKey> told) implements ToAgent {
         public Drain(Optional<DrainConfig> config) {
             this(config, List.of());
@@ -53,9 +77,11 @@ public sealed interface ToAgent extends LinkMessage {
     }
 
     /** The agent is gone by an operator's word, for ever: it ends its tasks and then itself. */
+    @TypeName("MarkedGone")
     record MarkedGone(String sentence) implements ToAgent {}
 
     /** Starts tasks; each is refused with TASK_DROPPED if it exceeds what is free or names an older agent version. */
+    @TypeName("Launch")
     record Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks, LaunchTerms terms)
             implements ToAgent {
         public Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks) {
@@ -69,12 +95,15 @@ public sealed interface ToAgent extends LinkMessage {
     }
 
     /** Ends a task; repeated until its terminal status came. For a task never heard of, the answer is TASK_DROPPED. */
+    @TypeName("Kill")
     record Kill(FrameworkId frameworkId, TaskId taskId, Optional<Duration> gracePeriod) implements ToAgent {}
 
     /** The framework has dealt with the update. */
+    @TypeName("Acknowledge")
     record Acknowledge(FrameworkId frameworkId, TaskId taskId, StatusUuid uuid) implements ToAgent {}
 
     /** Several at once, up to {@link LinkProtocol#UPDATES_MAX}: what ends together is acknowledged together. */
+    @TypeName("Acknowledgements")
     record Acknowledgements(List<Acknowledge> all) implements ToAgent {
         public Acknowledgements {
             all = List.copyOf(all);
@@ -82,18 +111,23 @@ public sealed interface ToAgent extends LinkMessage {
     }
 
     /** The framework has just come back: it is to hear now what it has not acknowledged, not when that would be repeated. */
+    @TypeName("RepeatUpdates")
     record RepeatUpdates(FrameworkId frameworkId) implements ToAgent {}
 
     /** Ends every task of a framework and forgets its updates; repeated until {@link ToMaster.FrameworkShutDown}. */
+    @TypeName("ShutdownFramework")
     record ShutdownFramework(FrameworkId frameworkId) implements ToAgent {}
 
     /** Asks for a sign of life. */
+    @TypeName("Ping")
     record Ping(long number) implements ToAgent {}
 
     /** Asks for a piece of a sandbox's file; path is relative to the sandbox. */
+    @TypeName("ReadFile")
     record ReadFile(long requestId, FrameworkId frameworkId, TaskId taskId, String path, long offset, int length)
             implements ToAgent {}
 
     /** Asks what is in a folder of a sandbox. */
+    @TypeName("BrowseFiles")
     record BrowseFiles(long requestId, FrameworkId frameworkId, TaskId taskId, String path) implements ToAgent {}
 }

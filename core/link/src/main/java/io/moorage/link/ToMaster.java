@@ -12,12 +12,14 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.format.TypeName;
 import java.util.List;
 import java.util.Optional;
 
 /** What an agent says. Every one may come twice. */
 public sealed interface ToMaster extends LinkMessage {
     /** The first frame of a connection. The agent has closed every other link by then. */
+    @TypeName("Hello")
     record Hello(int protocolVersion, String agentVersion) implements ToMaster {}
 
     /**
@@ -31,6 +33,7 @@ public sealed interface ToMaster extends LinkMessage {
      * @param drain as it last heard of it; present while it drains
      * @param tasks all that the agent knows of, terminal ones too while their last update is not acknowledged
      */
+    @TypeName("Register")
     record Register(
             Optional<AgentId> agentId,
             Optional<ClusterId> clusterId,
@@ -79,6 +82,7 @@ public sealed interface ToMaster extends LinkMessage {
     }
 
     /** Facts about tasks, oldest first; each is repeated until acknowledged. */
+    @TypeName("StatusUpdates")
     record StatusUpdates(List<StatusUpdate> updates) implements ToMaster {
         public StatusUpdates {
             updates = List.copyOf(updates);
@@ -94,6 +98,7 @@ public sealed interface ToMaster extends LinkMessage {
     record StatusUpdate(FrameworkId frameworkId, TaskStatus status, TaskState latestState) {}
 
     /** A launch is in the agent's journal (crash-safe) and will have a status. */
+    @TypeName("LaunchAccepted")
     record LaunchAccepted(FrameworkId frameworkId, List<TaskId> taskIds) implements ToMaster {
         public LaunchAccepted {
             taskIds = List.copyOf(taskIds);
@@ -101,9 +106,11 @@ public sealed interface ToMaster extends LinkMessage {
     }
 
     /** No task of the framework is left here. */
+    @TypeName("FrameworkShutDown")
     record FrameworkShutDown(FrameworkId frameworkId) implements ToMaster {}
 
     /** Answers {@link ToAgent.Ping}. */
+    @TypeName("Pong")
     record Pong(long number) implements ToMaster {}
 
     /**
@@ -113,9 +120,11 @@ public sealed interface ToMaster extends LinkMessage {
      * @param size of the whole file now; -1 when there is none
      * @param error empty, or the sentence that says why there is no data
      */
+    @TypeName("FileContent")
     record FileContent(long requestId, long offset, long size, Blob data, String error) implements ToMaster {}
 
     /** Answers {@link ToAgent.BrowseFiles}. */
+    @TypeName("FileListing")
     record FileListing(long requestId, List<FileEntry> entries, String error) implements ToMaster {
         public FileListing {
             entries = List.copyOf(entries);

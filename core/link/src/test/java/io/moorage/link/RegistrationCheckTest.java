@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RegistrationCheckTest {
@@ -33,6 +34,23 @@ class RegistrationCheckTest {
                 new AgentInfo("host", "127.0.0.1", 1, Resources.of(2, 128, 0), new TreeMap<>(), "test"),
                 1,
                 List.of(new ToMaster.ReportedTask(new FrameworkId("f"), task, TaskState.TASK_RUNNING))));
+    }
+
+    private static Optional<String> problemAdvertising(int count, int length) {
+        var names = Capabilities.sorted(IntStream.range(0, count)
+                .mapToObj(i -> "x".repeat(length - 3) + (100 + i))
+                .toList());
+        var info =
+                new AgentInfo("host", "127.0.0.1", 1, Resources.NONE, new TreeMap<>(), "test", Optional.empty(), names);
+        return RegistrationCheck.problem(
+                new ToMaster.Register(Optional.empty(), Optional.empty(), "boot", info, 1, List.of()));
+    }
+
+    @Test
+    void shouldAcceptUnknownCapabilitiesUpToTheLimits() {
+        assertThat(problemAdvertising(256, 128)).isEmpty();
+        assertThat(problemAdvertising(257, 4).orElseThrow()).contains("at most 256 capabilities");
+        assertThat(problemAdvertising(1, 129).orElseThrow()).contains("128 characters");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.engine.allocation.DrfAllocator;
+import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
@@ -16,6 +17,7 @@ import io.moorage.engine.turn.Released;
 import io.moorage.grid.GridMember;
 import io.moorage.grid.hazelcast.GridConfig;
 import io.moorage.grid.hazelcast.HazelcastGrid;
+import io.moorage.link.Capabilities;
 import io.moorage.master.MasterGroup.Place;
 import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
@@ -115,6 +117,7 @@ public final class Master implements AutoCloseable {
     private final Chronicle chronicle;
     private final Readiness readiness;
     private final Optional<MasterWatch> watch;
+    private final MasterCapabilities capabilities;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -234,7 +237,16 @@ public final class Master implements AutoCloseable {
         var limits = config.limits();
         var clock = Clock.systemUTC();
         image = new DecidedImage(codec);
-        loop = new MasterLoop(registry, image, codec, limits.engine(), this::allocators, clock, new Outlet());
+        capabilities = new MasterCapabilities(config.group());
+        loop = new MasterLoop(
+                registry,
+                image,
+                codec,
+                limits.engine(),
+                CapabilityGate.among(capabilities::common),
+                this::allocators,
+                clock,
+                new Outlet());
         allocator = allocatorZip.map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
         vertx = Vertx.vertx(new VertxOptions()
                 .setFileSystemOptions(
@@ -263,7 +275,7 @@ public final class Master implements AutoCloseable {
         operators = new OperatorStreams(loop);
         chronicle = new Chronicle(operators::tell);
         allocator.ifPresent(plugins::allocates);
-        watch = config.group().map(group -> new MasterWatch(group, registry));
+        watch = config.group().map(group -> new MasterWatch(group, registry, capabilities));
         readiness = new Readiness(loop, plugins, agents, config.needsAgent(), this::otherLeader);
     }
 
@@ -277,6 +289,7 @@ public final class Master implements AutoCloseable {
         try {
             listen();
             replay.join();
+            capabilities.start(vertx, trust);
             watch.ifPresent(known -> vertx.setPeriodic(MasterWatch.INTERVAL.toMillis(), timer -> known.look()));
             LOG.info(
                     "Listening on {}://{}:{}, data in '{}'.",
@@ -367,7 +380,8 @@ public final class Master implements AutoCloseable {
                                 new JsonArray()
                                         .add(new JsonObject()
                                                 .put("address", config.http().localHost() + ":" + port)
-                                                .put("state", "LEADS"))));
+                                                .put("state", "LEADS")
+                                                .put("capabilities", List.copyOf(Capabilities.MASTER)))));
     }
 
     /** As Mesos' operators know a master. */

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -21,12 +22,14 @@ final class MasterWatch {
 
     private final MasterGroup group;
     private final Registry registry;
+    private final MasterCapabilities capabilities;
     private Optional<Place> leader = Optional.empty();
     private final Set<Place> silent = new HashSet<>();
 
-    MasterWatch(MasterGroup group, Registry registry) {
+    MasterWatch(MasterGroup group, Registry registry, MasterCapabilities capabilities) {
         this.group = group;
         this.registry = registry;
+        this.capabilities = capabilities;
     }
 
     /** The other master that leads, if one does. From any thread. */
@@ -76,7 +79,7 @@ final class MasterWatch {
             } else {
                 row.put("state", "STANDS_BY");
             }
-            all.add(row);
+            all.add(row.put("capabilities", List.copyOf(capabilities.of(place))));
         }
         return new JsonObject().put("masters", all);
     }

@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.hosting.link.HostProtocol;
+import io.moorage.link.Capabilities;
 import io.moorage.master.MasterGroup.Place;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.Acls;
@@ -90,6 +91,12 @@ class SeveralMastersTest {
             assertThat(standby.json("/moorage/v1/masters").getJsonArray("masters"))
                     .extracting(master -> ((JsonObject) master).getString("state"))
                     .containsExactlyInAnyOrder("LEADS", "STANDS_BY", "STANDS_BY");
+            Eventually.so(
+                    "the leader knows the capabilities of every master",
+                    () -> standby.json("/moorage/v1/masters").getJsonArray("masters").stream()
+                            .allMatch(master -> ((JsonObject) master)
+                                    .getJsonArray("capabilities")
+                                    .contains(Capabilities.ADVERTISED)));
             assertThat(standby.get("/metrics/snapshot").body()).contains("\"master/elected\":0");
             agent.close();
         }

@@ -3,6 +3,7 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
+import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.RegistrationCheck;
 import io.moorage.link.ToAgent;
@@ -97,7 +98,8 @@ final class SimAgentLinks implements SimLink.End {
         }
         var agentId = agents.get(link.id());
         switch (message) {
-            case ToMaster.Hello hello -> send(leading.get().orElseThrow(), link.id(), new ToAgent.Leading("sim"));
+            case ToMaster.Hello hello ->
+                send(leading.get().orElseThrow(), link.id(), new ToAgent.Leading("sim", Capabilities.MASTER));
             case ToMaster.Register register -> {
                 RegistrationCheck.problem(register).ifPresent(problem -> {
                     throw world.broken("An agent like any other would be refused for ever: " + problem);

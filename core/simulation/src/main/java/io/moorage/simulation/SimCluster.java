@@ -16,6 +16,7 @@ import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
 import io.moorage.grid.Copy;
+import io.moorage.link.Capabilities;
 import io.moorage.wire.Encoding;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +72,15 @@ public final class SimCluster {
         master = new SimMaster(world, EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER));
         for (int i = 0; i < agentCount; i++) {
             addAgent(
-                    new AgentInfo("host" + i, "10.0.0." + i, 5051, resources(i), new TreeMap<>(), "sim"),
+                    new AgentInfo(
+                            "host" + i,
+                            "10.0.0." + i,
+                            5051,
+                            resources(i),
+                            new TreeMap<>(),
+                            "sim",
+                            Optional.empty(),
+                            Capabilities.AGENT),
                     SimHost::asCommandSays);
         }
         invariants = new Invariants(world, master, agents);
@@ -142,7 +151,8 @@ public final class SimCluster {
         var rack = new TreeMap<String, Value>(Map.of("rack", new Value.Text("r9")));
         var domain = Optional.of(new FaultDomain("us", "a"));
         addAgent(
-                new AgentInfo("host" + agents.size(), "10.0.0.9", 5051, resources, rack, "sim", domain),
+                new AgentInfo(
+                        "host" + agents.size(), "10.0.0.9", 5051, resources, rack, "sim", domain, Capabilities.AGENT),
                 SimHost::asCommandSays);
         keepRunning(Choosy.far("far"));
         return keepRunning(Choosy.picky("picky"));

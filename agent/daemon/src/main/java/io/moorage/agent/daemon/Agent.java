@@ -18,6 +18,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.vertx.core.Vertx;
@@ -276,7 +277,8 @@ public final class Agent implements AutoCloseable {
                 settings.resources(),
                 settings.attributes(),
                 settings.version(),
-                settings.domain());
+                settings.domain(),
+                Capabilities.AGENT);
     }
 
     private static AgentConfig config(AgentSettings settings, AgentInfo info) {

@@ -7,6 +7,7 @@ import io.moorage.codec.RecordCodec;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
+import io.moorage.link.Requirements;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.vertx.core.Context;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,6 +97,7 @@ final class MasterLink implements AutoCloseable {
         private final FrameOrder order = new FrameOrder();
         private long heardNanos = System.nanoTime();
         private long unsentBytes;
+        private Set<String> capabilities = Set.of();
 
         Open(long id, Address master, ClientWebSocket socket) {
             this.id = id;
@@ -331,6 +334,9 @@ final class MasterLink implements AutoCloseable {
     }
 
     private void deliver(Open connection, Epoch epoch, ToAgent message) {
+        if (message instanceof ToAgent.Leading leading) {
+            connection.capabilities = leading.capabilities();
+        }
         if (message instanceof ToAgent.Ping ping) {
             write(connection, new ToMaster.Pong(ping.number()));
         } else if (message instanceof ToAgent.ReadFile || message instanceof ToAgent.BrowseFiles) {
@@ -341,6 +347,14 @@ final class MasterLink implements AutoCloseable {
     }
 
     private void write(Open connection, ToMaster message) {
+        var missing = Requirements.missing(message, connection.capabilities);
+        if (!missing.isEmpty()) {
+            drop(
+                    connection,
+                    "Cannot send %s: the master lacks the capabilities %s. Upgrade the masters."
+                            .formatted(message.getClass().getSimpleName(), missing));
+            return;
+        }
         var bytes = codec.encode(new Frame(
                 LinkProtocol.VERSION, connection.order.next(), connection.order.received(), Optional.empty(), message));
         connection.unsentBytes += bytes.length;

@@ -12,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.format.TypeName;
 import io.moorage.link.LaunchTerms;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,6 +24,7 @@ public sealed interface JournalRecord {
     }
 
     /** The cluster gave the agent its name, for life. */
+    @TypeName("AgentNamed")
     record AgentNamed(AgentId agentId, ClusterId clusterId) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -31,6 +33,7 @@ public sealed interface JournalRecord {
     }
 
     /** A master leads in this epoch; older ones are refused from now on, whatever happens to this host. */
+    @TypeName("EpochSeen")
     record EpochSeen(Epoch epoch) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -39,6 +42,7 @@ public sealed interface JournalRecord {
     }
 
     /** The agent has these resources, and this is the version that launches must name. */
+    @TypeName("ResourcesStated")
     record ResourcesStated(long agentVersion, Resources resources) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -47,6 +51,7 @@ public sealed interface JournalRecord {
     }
 
     /** The master says that operations have made these of the agent's resources, and no others. */
+    @TypeName("ResourcesConverted")
     record ResourcesConverted(Resources converted) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -55,6 +60,7 @@ public sealed interface JournalRecord {
     }
 
     /** The master says how the agent is drained; absent: it is not any more. */
+    @TypeName("DrainSaid")
     record DrainSaid(Optional<DrainConfig> config) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -63,6 +69,7 @@ public sealed interface JournalRecord {
     }
 
     /** The master says that an operator took the agent for gone. */
+    @TypeName("MarkedGone")
     record MarkedGone() implements JournalRecord {
         @Override
         public Durability durability() {
@@ -71,9 +78,11 @@ public sealed interface JournalRecord {
     }
 
     /** What ran before this boot of the kernel has been given its end. */
+    @TypeName("BootSeen")
     record BootSeen(String bootId) implements JournalRecord {}
 
     /** A task will be started. */
+    @TypeName("LaunchAccepted")
     record LaunchAccepted(ContainerConfig config, LaunchTerms terms) implements JournalRecord {
         public LaunchAccepted(ContainerConfig config) {
             this(config, LaunchTerms.UNSTATED);
@@ -85,6 +94,7 @@ public sealed interface JournalRecord {
     }
 
     /** A task will not be started; the terminal status says why. */
+    @TypeName("LaunchRefused")
     record LaunchRefused(FrameworkId frameworkId, TaskInfo task, TaskStatus status) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -99,6 +109,7 @@ public sealed interface JournalRecord {
      * @param ip empty for the agent's own
      * @param at when the agent heard of it; absent in what was journalled before tasks could run out of time
      */
+    @TypeName("ContainerStarted")
     record ContainerStarted(FrameworkId frameworkId, TaskId taskId, long pid, String ip, Optional<Instant> at)
             implements JournalRecord {
         public ContainerStarted {
@@ -107,6 +118,7 @@ public sealed interface JournalRecord {
     }
 
     /** A status joined its task's stream; a terminal one also says that the container ended. */
+    @TypeName("StatusQueued")
     record StatusQueued(FrameworkId frameworkId, TaskStatus status) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -115,6 +127,7 @@ public sealed interface JournalRecord {
     }
 
     /** A status left its stream. Losing this record repeats the status, which is harmless. */
+    @TypeName("StatusAcknowledged")
     record StatusAcknowledged(FrameworkId frameworkId, TaskId taskId, StatusUuid uuid) implements JournalRecord {}
 
     /**
@@ -122,18 +135,22 @@ public sealed interface JournalRecord {
      *
      * @param deadline when politeness ends; a later record for the same task may only come earlier
      */
+    @TypeName("KillAsked")
     record KillAsked(FrameworkId frameworkId, TaskId taskId, Instant deadline) implements JournalRecord {}
 
     /** A task has run for as long as it may, and is being ended without politeness. */
+    @TypeName("TimeRanOut")
     record TimeRanOut(FrameworkId frameworkId, TaskId taskId, Instant at) implements JournalRecord {}
 
     /** A framework is being ended: nobody waits for its updates any more. */
+    @TypeName("FrameworkShutdownAsked")
     record FrameworkShutdownAsked(FrameworkId frameworkId) implements JournalRecord {}
 
     /**
      * The task's framework has heard that it is over: nothing more is said of it. After the master has heard that it is not here any more,
      * this must not be lost.
      */
+    @TypeName("EndTold")
     record EndTold(FrameworkId frameworkId, TaskId taskId) implements JournalRecord {
         @Override
         public Durability durability() {
@@ -142,12 +159,15 @@ public sealed interface JournalRecord {
     }
 
     /** A container of which nobody waits to hear is gone. */
+    @TypeName("ContainerEnded")
     record ContainerEnded(FrameworkId frameworkId, TaskId taskId, ExitStatus exit) implements JournalRecord {}
 
     /** Nothing of the framework is left. */
+    @TypeName("FrameworkShutDown")
     record FrameworkShutDown(FrameworkId frameworkId) implements JournalRecord {}
 
     /** All about one task at once; only snapshots hold it. */
+    @TypeName("TaskHeld")
     record TaskHeld(HeldTask held) implements JournalRecord {
         @Override
         public Durability durability() {

@@ -95,6 +95,7 @@ final class Keeper {
             case Message.ListAfter list -> list(list.after());
             case Message.Forget forget -> forget(forget.id());
             case Message.Shutdown shutdown -> shutdown(shutdown.force());
+            case Message.ListCapabilities list -> new Message.CapabilityList(KeeperCapabilities.ADVERTISED);
             case Message.Hello hello -> refuse(RefusalCode.BAD_REQUEST, "Cannot send HELLO twice on one connection.");
         };
     }

@@ -125,6 +125,14 @@ public final class KeeperClient implements AutoCloseable {
         return map(ask(new Message.Shutdown(force), Message.Count.class), Message.Count::count);
     }
 
+    /** The capabilities that the keeper advertises; none for a keeper of the first release. */
+    public List<String> capabilities() throws KeeperUnavailableException {
+        return switch (ask(new Message.ListCapabilities(), Message.CapabilityList.class)) {
+            case Answer.Done<Message.CapabilityList> done -> done.value().names();
+            case Answer.Refused<Message.CapabilityList> unknownRequest -> List.of();
+        };
+    }
+
     private static <T, R> Answer<R> map(Answer<T> answer, Function<T, R> function) {
         return switch (answer) {
             case Answer.Done<T> done -> new Answer.Done<>(function.apply(done.value()));
@@ -139,6 +147,14 @@ public final class KeeperClient implements AutoCloseable {
 
     private <R extends Message.Reply> Answer<R> ask(Message.Request request, Class<R> expected)
             throws KeeperUnavailableException {
+        return ask(request, expected, KeeperCapabilities.requiredBy(request));
+    }
+
+    <R extends Message.Reply> Answer<R> ask(Message.Request request, Class<R> expected, Optional<String> capability)
+            throws KeeperUnavailableException {
+        if (capability.isPresent() && !capabilities().contains(capability.get())) {
+            return new Answer.Refused<>(KeeperCapabilities.missing(capability.get()));
+        }
         if (Thread.currentThread() == reader) {
             throw new IllegalStateException("A listener must not call its own client: the call would deadlock.");
         }

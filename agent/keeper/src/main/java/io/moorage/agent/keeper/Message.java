@@ -28,6 +28,15 @@ sealed interface Message {
 
     record Shutdown(boolean force) implements Request {}
 
+    /** A keeper of the first release rejects this as an unknown message and keeps the connection open. */
+    record ListCapabilities() implements Request {}
+
+    record CapabilityList(List<String> names) implements Reply {
+        public CapabilityList {
+            names = List.copyOf(names);
+        }
+    }
+
     /** The version spoken from here on. */
     record Welcome(int version, int keeperPid) implements Reply {}
 

@@ -21,11 +21,13 @@ final class MessageCodec {
     private static final int LIST = 4;
     private static final int FORGET = 5;
     private static final int SHUTDOWN = 6;
+    private static final int LIST_CAPABILITIES = 7;
     private static final int WELCOME = 65;
     private static final int REFUSED = 66;
     private static final int TASK = 67;
     private static final int COUNT = 68;
     private static final int PAGE = 69;
+    private static final int CAPABILITY_LIST = 70;
     private static final int STARTED = 129;
     private static final int EXITED = 130;
 
@@ -57,6 +59,13 @@ final class MessageCodec {
                 new FrameWriter(FORGET, requestId).text(forget.id().value()).bytes();
             case Message.Shutdown shutdown ->
                 new FrameWriter(SHUTDOWN, requestId).flag(shutdown.force()).bytes();
+            case Message.ListCapabilities list -> new FrameWriter(LIST_CAPABILITIES, requestId).bytes();
+            case Message.CapabilityList list -> {
+                var writer = new FrameWriter(CAPABILITY_LIST, requestId)
+                        .number(list.names().size());
+                list.names().forEach(writer::text);
+                yield writer.bytes();
+            }
             case Message.Welcome welcome ->
                 new FrameWriter(WELCOME, requestId)
                         .number(welcome.version())
@@ -133,6 +142,14 @@ final class MessageCodec {
             }
             case FORGET -> new Message.Forget(reader.id());
             case SHUTDOWN -> new Message.Shutdown(reader.flag());
+            case LIST_CAPABILITIES -> new Message.ListCapabilities();
+            case CAPABILITY_LIST -> {
+                var names = new ArrayList<String>();
+                for (int left = reader.size(KeeperCapabilities.COUNT_MAX); left > 0; left--) {
+                    names.add(reader.text(KeeperCapabilities.NAME_BYTES_MAX));
+                }
+                yield new Message.CapabilityList(names);
+            }
             case WELCOME -> new Message.Welcome(reader.number(), reader.number());
             case REFUSED ->
                 new Message.Refused(

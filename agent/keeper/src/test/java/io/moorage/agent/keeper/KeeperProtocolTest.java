@@ -152,6 +152,16 @@ class KeeperProtocolTest {
     }
 
     @Test
+    void shouldNotSendARequestWhoseCapabilityTheKeeperLacks() throws Exception {
+        var shutdown = keeper.client.ask(new Message.Shutdown(true), Message.Count.class, Optional.of("future"));
+        var list = keeper.client.ask(
+                new Message.ListAfter(Optional.empty()), Message.Page.class, Optional.of("capabilities"));
+
+        assertThat(refusal(shutdown).sentence()).contains("lacks the capability 'future'");
+        assertThat(done(list).tasks()).isNotEmpty();
+    }
+
+    @Test
     void shouldTurnAwayOneClientTooMany() throws Exception {
         // given
         var clients = new ArrayList<KeeperClient>();

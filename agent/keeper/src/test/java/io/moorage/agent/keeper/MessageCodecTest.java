@@ -38,6 +38,8 @@ class MessageCodecTest {
                 new Message.ListAfter(Optional.of(id("x"))),
                 new Message.Forget(id("x")),
                 new Message.Shutdown(true),
+                new Message.ListCapabilities(),
+                new Message.CapabilityList(List.of("a", "b")),
                 new Message.Welcome(1, 12345),
                 new Message.Refused(new Refusal(RefusalCode.TOO_MANY, "Cannot.")),
                 new Message.Task(RUNNING),

@@ -12,6 +12,7 @@ import io.moorage.api.Role;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,7 @@ public sealed interface SchedulerCall {
      * given filters. A rejected launch is reported as TASK_DROPPED, TASK_LOST or TASK_ERROR and does not reject the
      * rest of the batch.
      */
+    @TypeName("Accept")
     record Accept(List<OfferId> offerIds, List<Operation> operations, Filters filters) implements SchedulerCall {
         public Accept {
             offerIds = List.copyOf(offerIds);
@@ -39,6 +41,7 @@ public sealed interface SchedulerCall {
     }
 
     /** Declines offers, releasing their resources. */
+    @TypeName("Decline")
     record Decline(List<OfferId> offerIds, Filters filters) implements SchedulerCall {
         public Decline {
             offerIds = List.copyOf(offerIds);
@@ -50,6 +53,7 @@ public sealed interface SchedulerCall {
      * other effect. Inverse offers that are no longer outstanding are ignored. The filters set the delay before the
      * next inverse offer if the framework is still on the agent.
      */
+    @TypeName("AcceptInverseOffers")
     record AcceptInverseOffers(List<OfferId> inverseOfferIds, Filters filters) implements SchedulerCall {
         public AcceptInverseOffers {
             inverseOfferIds = List.copyOf(inverseOfferIds);
@@ -57,6 +61,7 @@ public sealed interface SchedulerCall {
     }
 
     /** Declares that the framework intends to stay. Otherwise behaves like {@link AcceptInverseOffers}. */
+    @TypeName("DeclineInverseOffers")
     record DeclineInverseOffers(List<OfferId> inverseOfferIds, Filters filters) implements SchedulerCall {
         public DeclineInverseOffers {
             inverseOfferIds = List.copyOf(inverseOfferIds);
@@ -64,6 +69,7 @@ public sealed interface SchedulerCall {
     }
 
     /** Stops offers for the given roles until they are revived. An empty set means all roles. */
+    @TypeName("Suppress")
     record Suppress(Set<Role> roles) implements SchedulerCall {
         public Suppress {
             roles = Set.copyOf(roles);
@@ -74,6 +80,7 @@ public sealed interface SchedulerCall {
      * Resumes offers for the given roles and clears their filters, including inverse offer filters. An empty set means
      * all roles.
      */
+    @TypeName("Revive")
     record Revive(Set<Role> roles) implements SchedulerCall {
         public Revive {
             roles = Set.copyOf(roles);
@@ -84,18 +91,22 @@ public sealed interface SchedulerCall {
      * Replaces the framework's description, including its roles, capabilities and offer terms. Offers that no longer
      * qualify are rescinded. An invalid update has no effect and produces {@link SchedulerEvent.UpdateRefused}.
      */
+    @TypeName("UpdateFramework")
     record UpdateFramework(FrameworkInfo info) implements SchedulerCall {}
 
     /** Kills a task. The request is durable and is retried until the task is terminal. */
+    @TypeName("Kill")
     record Kill(TaskId taskId, Optional<AgentId> agentId, Optional<Duration> gracePeriod) implements SchedulerCall {}
 
     /** Acknowledges that the scheduler has processed a task status update. */
+    @TypeName("Acknowledge")
     record Acknowledge(TaskId taskId, AgentId agentId, StatusUuid uuid) implements SchedulerCall {}
 
     /**
      * Requests the state of the given tasks, or of all tasks if the list is empty. No update is sent for a task whose
      * state is not yet known.
      */
+    @TypeName("Reconcile")
     record Reconcile(List<TaskReference> tasks) implements SchedulerCall {
         public Reconcile {
             tasks = List.copyOf(tasks);
@@ -106,12 +117,14 @@ public sealed interface SchedulerCall {
     record TaskReference(TaskId taskId, Optional<AgentId> agentId) {}
 
     /** Acknowledges that the scheduler has processed an operation status. */
+    @TypeName("AcknowledgeOperationStatus")
     record AcknowledgeOperationStatus(OperationId operationId, StatusUuid uuid) implements SchedulerCall {}
 
     /**
      * Requests the status of the given operations, or of all unacknowledged operations if the list is empty. The master
      * responds for every operation.
      */
+    @TypeName("ReconcileOperations")
     record ReconcileOperations(List<OperationReference> operations) implements SchedulerCall {
         public ReconcileOperations {
             operations = List.copyOf(operations);
@@ -125,6 +138,7 @@ public sealed interface SchedulerCall {
      * Stores a value, which is durable before any effect of the batch becomes visible. Keys are limited to 512
      * characters and values to 1 MiB.
      */
+    @TypeName("Put")
     record Put(String key, Blob value) implements SchedulerCall {
         public static final int KEY_LENGTH_MAX = 512;
         public static final int VALUE_BYTES_MAX = 1024 * 1024;
@@ -139,18 +153,22 @@ public sealed interface SchedulerCall {
     }
 
     /** Deletes a stored value. */
+    @TypeName("Delete")
     record Delete(String key) implements SchedulerCall {}
 
     /**
      * Schedules one {@link SchedulerEvent.TimerFired} at or shortly after the given time, replacing any timer with the
      * same name. Timers do not survive the incarnation.
      */
+    @TypeName("SetTimer")
     record SetTimer(String name, Instant at) implements SchedulerCall {}
 
     /** Cancels the named timer, if it exists. */
+    @TypeName("CancelTimer")
     record CancelTimer(String name) implements SchedulerCall {}
 
     /** Responds to an HTTP request. */
+    @TypeName("Respond")
     record Respond(RequestId requestId, Response response) implements SchedulerCall {}
 
     /** An action that an {@link Accept} performs on the offered resources. */
@@ -164,9 +182,11 @@ public sealed interface SchedulerCall {
      * @param operationId if present, the outcome is reported by {@link SchedulerEvent.UpdateOperationStatus}; the ID
      *     may be reused only after that status is acknowledged
      */
+    @TypeName("Convert")
     record Convert(Optional<OperationId> operationId, ResourceOperation change) implements Operation {}
 
     /** Launches tasks. */
+    @TypeName("Launch")
     record Launch(List<TaskInfo> tasks) implements Operation {
         public Launch {
             tasks = List.copyOf(tasks);

@@ -8,6 +8,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.OperationStatus;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.format.TypeName;
 import java.util.List;
 
 /**
@@ -19,12 +20,14 @@ import java.util.List;
 @Experimental(since = "0.1")
 public sealed interface SchedulerEvent {
     /** The subscription has been committed. Offers follow. */
+    @TypeName("Subscribed")
     record Subscribed(FrameworkId frameworkId) implements SchedulerEvent {}
 
     /**
      * Resource offers to accept or decline. Offers can overtake status updates, so they may contain the resources of a
      * task whose terminal update has not arrived yet.
      */
+    @TypeName("Offers")
     record Offers(List<Offer> offers) implements SchedulerEvent {
         public Offers {
             offers = List.copyOf(offers);
@@ -32,6 +35,7 @@ public sealed interface SchedulerEvent {
     }
 
     /** An offer is no longer valid. Calls that use it are rejected. */
+    @TypeName("Rescind")
     record Rescind(OfferId offerId) implements SchedulerEvent {}
 
     /**
@@ -39,6 +43,7 @@ public sealed interface SchedulerEvent {
      * remains on an agent, the request is repeated whenever the filter of its last response expires, whether it
      * accepted or declined.
      */
+    @TypeName("InverseOffers")
     record InverseOffers(List<InverseOffer> inverseOffers) implements SchedulerEvent {
         public InverseOffers {
             inverseOffers = List.copyOf(inverseOffers);
@@ -49,42 +54,52 @@ public sealed interface SchedulerEvent {
      * An inverse offer is no longer valid, because the schedule changed, the agent is unavailable or the framework no
      * longer uses the agent.
      */
+    @TypeName("RescindInverseOffer")
     record RescindInverseOffer(OfferId inverseOfferId) implements SchedulerEvent {}
 
     /** A task status update. An update with a UUID is resent until acknowledged. */
+    @TypeName("Update")
     record Update(TaskStatus status) implements SchedulerEvent {}
 
     /**
      * The outcome of an operation that has an ID, sent once it is durable. A status with a UUID is resent until
      * acknowledged, even after a master failover. Errors and reconciliation responses are sent once.
      */
+    @TypeName("UpdateOperationStatus")
     record UpdateOperationStatus(OperationStatus status) implements SchedulerEvent {}
 
     /**
      * The master rejected an {@link SchedulerCall.UpdateFramework} for the given reason. The previous description
      * remains in effect.
      */
+    @TypeName("UpdateRefused")
     record UpdateRefused(String message) implements SchedulerEvent {}
 
     /** The master has lost an agent. Status updates for the agent's tasks are sent separately. */
+    @TypeName("Failure")
     record Failure(AgentId agentId) implements SchedulerEvent {}
 
     /**
      * The recovery outcome of a previously admitted agent, sent when a master becomes leader and whenever the outcome
      * changes. The agent's tasks can now be reconciled. An agent that returned may have lost some of its tasks.
      */
+    @TypeName("AgentRecovered")
     record AgentRecovered(AgentId agentId, AgentFate fate) implements SchedulerEvent {}
 
     /** Recovery is complete: the outcome of every previously admitted agent is known. */
+    @TypeName("Recovered")
     record Recovered() implements SchedulerEvent {}
 
     /** A timer set by this incarnation has expired. */
+    @TypeName("TimerFired")
     record TimerFired(String name) implements SchedulerEvent {}
 
     /** An HTTP request has arrived. Send {@link SchedulerCall.Respond} within 30 s, in this batch or a later one. */
+    @TypeName("Requested")
     record Requested(RequestId requestId, Request request) implements SchedulerEvent {}
 
     /** The subscription was rejected or taken over by another scheduler. No further events follow. */
     @SuppressWarnings("AvoidCommonTypeNames") // Mesos' own name for this event
+    @TypeName("Error")
     record Error(String message) implements SchedulerEvent {}
 }

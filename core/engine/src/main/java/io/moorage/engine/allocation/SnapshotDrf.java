@@ -98,7 +98,8 @@ public final class SnapshotDrf implements SnapshotAllocator {
                 info.resources(),
                 info.attributes(),
                 info.version(),
-                info.domain());
+                info.domain(),
+                info.capabilities());
     }
 
     private static void bar(AllocationIndex index, Claimant claimant, int[] numbers, List<OfferableAgent> agents) {

@@ -15,6 +15,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
+import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,49 +24,66 @@ import java.util.Optional;
 /** A fact of the registry: it is seen outside only after a majority has it on disk. */
 public sealed interface DurableChange extends Change {
     /** Opens a snapshot: numbers below these were given away. */
+    @TypeName("NumbersGiven")
     record NumbersGiven(int nextAgentNumber, long nextFrameworkNumber) implements DurableChange {}
 
+    @TypeName("AgentAdmitted")
     record AgentAdmitted(AgentId agentId, int slot, String hostname, Instant at) implements DurableChange {}
 
+    @TypeName("AgentReadmitted")
     record AgentReadmitted(AgentId agentId, Instant at) implements DurableChange {}
 
     /** From here on the agent is only whoever has a certificate for this name. */
+    @TypeName("AgentIdentified")
     record AgentIdentified(AgentId agentId, String identity) implements DurableChange {}
 
+    @TypeName("AgentMarkedUnreachable")
     record AgentMarkedUnreachable(AgentId agentId, Instant at) implements DurableChange {}
 
     /** An operator wants that nothing more of the agent is offered; its tasks go on. */
+    @TypeName("AgentDeactivated")
     record AgentDeactivated(AgentId agentId, Instant at) implements DurableChange {}
 
     /** An operator wants the agent's tasks ended; nothing of it is offered any more. */
+    @TypeName("AgentDrainStarted")
     record AgentDrainStarted(AgentId agentId, DrainConfig config, Instant at) implements DurableChange {}
 
     /** Nothing of the draining agent runs. */
+    @TypeName("AgentDrained")
     record AgentDrained(AgentId agentId) implements DurableChange {}
 
     /** By an operator's word the agent never comes back. */
+    @TypeName("AgentMarkedGone")
     record AgentMarkedGone(AgentId agentId, Instant at) implements DurableChange {}
 
     /** The agent may be offered again. */
+    @TypeName("AgentReactivated")
     record AgentReactivated(AgentId agentId) implements DurableChange {}
 
     /** All that operations have made of the agent's resources until now; what its configuration has is not part of it. */
+    @TypeName("ResourcesConverted")
     record ResourcesConverted(AgentId agentId, Resources converted) implements DurableChange {}
 
     /** An operation that has an id is done, and its framework is told until it says that it has heard. */
+    @TypeName("OperationFinished")
     record OperationFinished(FrameworkId frameworkId, OperationStatus status, Instant at) implements DurableChange {}
 
+    @TypeName("OperationAcknowledged")
     record OperationAcknowledged(FrameworkId frameworkId, OperationId operationId) implements DurableChange {}
 
+    @TypeName("FrameworkSubscribed")
     record FrameworkSubscribed(FrameworkId frameworkId, FrameworkInfo info, Optional<PluginId> plugin)
             implements DurableChange {}
 
     /** Nobody speaks for it any more; at the deadline it is torn down. */
+    @TypeName("FrameworkDisconnected")
     record FrameworkDisconnected(FrameworkId frameworkId, Instant failoverDeadline) implements DurableChange {}
 
+    @TypeName("FrameworkTornDown")
     record FrameworkTornDown(FrameworkId frameworkId, Instant at) implements DurableChange {}
 
     /** @param preemption present if the master wants it, for another role's sake; absent if its framework does */
+    @TypeName("KillIntended")
     record KillIntended(
             TaskKey task, Optional<AgentId> agentId, Optional<Duration> gracePeriod, Optional<Preemption> preemption)
             implements DurableChange {
@@ -76,6 +94,7 @@ public sealed interface DurableChange extends Change {
     }
 
     /** The task is terminal, or was never anywhere. */
+    @TypeName("KillSettled")
     record KillSettled(TaskKey task) implements DurableChange {}
 
     /**
@@ -83,6 +102,7 @@ public sealed interface DurableChange extends Change {
      *
      * @param keys of the values, in their order
      */
+    @TypeName("PluginEntriesChanged")
     record PluginEntriesChanged(PluginId pluginId, List<String> keys, List<Blob> values, List<String> deleted)
             implements DurableChange {
         public PluginEntriesChanged {
@@ -97,12 +117,15 @@ public sealed interface DurableChange extends Change {
     }
 
     /** One entry, as it was written once. */
+    @TypeName("PluginEntryPut")
     record PluginEntryPut(PluginId pluginId, String key, Blob value) implements DurableChange {}
 
     /** Likewise. */
+    @TypeName("PluginEntryDeleted")
     record PluginEntryDeleted(PluginId pluginId, String key) implements DurableChange {}
 
     /** An operator wants the zip with these bytes. */
+    @TypeName("PluginWanted")
     record PluginWanted(PluginId pluginId, String version, String sha256) implements DurableChange {}
 
     /**
@@ -110,24 +133,31 @@ public sealed interface DurableChange extends Change {
      *
      * @param replaced whether another zip of its id goes on with what it has put; else that is forgotten
      */
+    @TypeName("PluginUnwanted")
     record PluginUnwanted(PluginId pluginId, boolean replaced) implements DurableChange {}
 
     /** Its zip is deleted. */
+    @TypeName("PluginForgotten")
     record PluginForgotten(PluginId pluginId) implements DurableChange {}
 
     /** It runs in a process of its own from here on, or in the master's again. */
+    @TypeName("PluginPlaced")
     record PluginPlaced(PluginId pluginId, boolean outOfProcess) implements DurableChange {}
 
     /** An operator's word on what the role is promised and may hold; it has none any more with {@link Quota#NONE}. */
+    @TypeName("RoleQuotaSet")
     record RoleQuotaSet(Role role, Quota quota) implements DurableChange {}
 
     /** An operator's word on how much the role counts beside its siblings. */
+    @TypeName("RoleWeightSet")
     record RoleWeightSet(Role role, double weight) implements DurableChange {}
 
     /** An operator's plan of all maintenance, in place of the one before. */
+    @TypeName("MaintenanceScheduled")
     record MaintenanceScheduled(MaintenanceSchedule schedule) implements DurableChange {}
 
     /** No agent of these machines is admitted until they are brought up. */
+    @TypeName("MachinesTakenDown")
     record MachinesTakenDown(List<MachineId> machines) implements DurableChange {
         public MachinesTakenDown {
             machines = List.copyOf(machines);
@@ -135,6 +165,7 @@ public sealed interface DurableChange extends Change {
     }
 
     /** The maintenance of these machines is over, and they leave the schedule. */
+    @TypeName("MachinesBroughtUp")
     record MachinesBroughtUp(List<MachineId> machines) implements DurableChange {
         public MachinesBroughtUp {
             machines = List.copyOf(machines);
@@ -146,6 +177,7 @@ public sealed interface DurableChange extends Change {
      *
      * @param told those of which frameworks were told so
      */
+    @TypeName("AgentTakenDown")
     record AgentTakenDown(AgentId agentId, Instant at, List<TaskKey> told) implements DurableChange {
         public AgentTakenDown {
             told = told == null ? List.of() : List.copyOf(told); // an older master left them out
@@ -153,10 +185,13 @@ public sealed interface DurableChange extends Change {
     }
 
     /** An operator's word on how much the role's tasks count; absent: as much as those of the role above it. */
+    @TypeName("RolePrioritySet")
     record RolePrioritySet(Role role, Optional<RolePriority> priority) implements DurableChange {}
 
     /** Its bearer is let in until it expires or is revoked. */
+    @TypeName("TokenIssued")
     record TokenIssued(IssuedToken token) implements DurableChange {}
 
+    @TypeName("TokenRevoked")
     record TokenRevoked(String id) implements DurableChange {}
 }

@@ -14,6 +14,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
+import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.link.ToMaster.ReportedTask;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.Set;
 /** A fact that the next leader gathers anew. */
 public sealed interface LiveChange extends Change {
     /** This leadership begins, and awaits these agents until then. */
+    @TypeName("EpochStarted")
     record EpochStarted(Epoch epoch, Map<AgentId, Instant> awaited) implements LiveChange {
         public EpochStarted {
             // Not Map.copyOf: its order differs from one process to the next, and two worlds of one seed must not.
@@ -35,9 +37,11 @@ public sealed interface LiveChange extends Change {
     }
 
     /** An awaited agent's fate is known. */
+    @TypeName("RecoverySettled")
     record RecoverySettled(AgentId agentId) implements LiveChange {}
 
     /** An agent registered; its list of tasks replaces what was known of it. */
+    @TypeName("AgentConnected")
     record AgentConnected(
             AgentId agentId, int slot, AgentInfo info, long session, long agentVersion, List<ReportedTask> tasks)
             implements LiveChange {
@@ -47,23 +51,30 @@ public sealed interface LiveChange extends Change {
     }
 
     /** Operations have made these of what the agent has, amount for amount. */
+    @TypeName("AgentResourcesChanged")
     record AgentResourcesChanged(AgentId agentId, Resources resources) implements LiveChange {}
 
     /** @param at when it was last heard of */
+    @TypeName("AgentDisconnected")
     record AgentDisconnected(AgentId agentId, Instant at) implements LiveChange {}
 
     /** The agent and its tasks leave the live state; what was decided of it stays. */
+    @TypeName("AgentRemoved")
     record AgentRemoved(AgentId agentId) implements LiveChange {}
 
+    @TypeName("FrameworkConnected")
     record FrameworkConnected(FrameworkId frameworkId, FrameworkInfo info, Incarnation incarnation)
             implements LiveChange {}
 
     /** The framework says anew who it is; what it refused and which roles are suppressed stays. */
+    @TypeName("FrameworkUpdated")
     record FrameworkUpdated(FrameworkId frameworkId, FrameworkInfo info) implements LiveChange {}
 
+    @TypeName("FrameworkDropped")
     record FrameworkDropped(FrameworkId frameworkId) implements LiveChange {}
 
     /** The framework and what it holds leave the live state. */
+    @TypeName("FrameworkRemoved")
     record FrameworkRemoved(FrameworkId frameworkId) implements LiveChange {}
 
     /**
@@ -71,6 +82,7 @@ public sealed interface LiveChange extends Change {
      *
      * @param firstNumber of the first offer; the others follow it without a gap, claimant after claimant
      */
+    @TypeName("OffersMade")
     record OffersMade(long firstNumber, Instant madeAt, List<ClaimantOffers> columns) implements LiveChange {
         public OffersMade {
             columns = List.copyOf(columns);
@@ -86,6 +98,7 @@ public sealed interface LiveChange extends Change {
     }
 
     /** The claimant may accept these offers of others, too, which are out already; by their numbers. */
+    @TypeName("OffersShared")
     record OffersShared(Claimant sharer, List<Long> numbers) implements LiveChange {
         public OffersShared {
             numbers = List.copyOf(numbers);
@@ -93,6 +106,7 @@ public sealed interface LiveChange extends Change {
     }
 
     /** The framework, which only shared these offers, may not accept them any more; their holders and all others may. */
+    @TypeName("OffersLeft")
     record OffersLeft(FrameworkId frameworkId, List<Long> numbers) implements LiveChange {
         public OffersLeft {
             numbers = List.copyOf(numbers);
@@ -104,9 +118,11 @@ public sealed interface LiveChange extends Change {
      *
      * @param end absent if nobody held it but the framework that ended it
      */
+    @TypeName("OfferEnded")
     record OfferEnded(OfferId offerId, Optional<OfferEnd> end) implements LiveChange {}
 
     /** The framework left offers in these roles unanswered until they timed out: from now on all others are asked first. */
+    @TypeName("OffersUnanswered")
     record OffersUnanswered(FrameworkId frameworkId, Set<Role> roles) implements LiveChange {
         public OffersUnanswered {
             roles = Set.copyOf(roles);
@@ -114,18 +130,22 @@ public sealed interface LiveChange extends Change {
     }
 
     /** It answers again, or nobody else takes what is free: it is asked like all others. */
+    @TypeName("AskedAgain")
     record AskedAgain(FrameworkId frameworkId, Set<Role> roles) implements LiveChange {
         public AskedAgain {
             roles = Set.copyOf(roles);
         }
     }
 
+    @TypeName("FilterSet")
     record FilterSet(FrameworkId frameworkId, AgentId agentId, Role role, Resources refused, Instant until)
             implements LiveChange {}
 
     /** Filters of this framework that ended by then are forgotten. */
+    @TypeName("FiltersExpired")
     record FiltersExpired(FrameworkId frameworkId, Instant at) implements LiveChange {}
 
+    @TypeName("RolesSuppressed")
     record RolesSuppressed(FrameworkId frameworkId, Set<Role> roles) implements LiveChange {
         public RolesSuppressed {
             roles = Set.copyOf(roles);
@@ -133,6 +153,7 @@ public sealed interface LiveChange extends Change {
     }
 
     /** The roles want offers again, and every filter of the framework is forgotten. */
+    @TypeName("RolesRevived")
     record RolesRevived(FrameworkId frameworkId, Set<Role> roles) implements LiveChange {
         public RolesRevived {
             roles = Set.copyOf(roles);
@@ -144,6 +165,7 @@ public sealed interface LiveChange extends Change {
      *
      * @param resources what they hold together
      */
+    @TypeName("TasksLaunched")
     record TasksLaunched(FrameworkId frameworkId, Role role, AgentId agentId, List<TaskInfo> tasks, Resources resources)
             implements LiveChange {
         public TasksLaunched {
@@ -151,16 +173,20 @@ public sealed interface LiveChange extends Change {
         }
     }
 
+    @TypeName("TaskAccepted")
     record TaskAccepted(TaskKey task, AgentId agentId) implements LiveChange {}
 
     /** The agent told a new state; the status, if any, was passed on. */
+    @TypeName("TaskUpdated")
     record TaskUpdated(TaskKey task, AgentId agentId, TaskState latest, Optional<TaskStatus> status)
             implements LiveChange {}
 
     /** The framework has acknowledged the end of the task, or never will. */
+    @TypeName("TaskForgotten")
     record TaskForgotten(TaskKey task, AgentId agentId) implements LiveChange {}
 
     /** A framework is asked to leave an agent before its window opens. */
+    @TypeName("InverseOfferMade")
     record InverseOfferMade(
             OfferId id,
             FrameworkId frameworkId,
@@ -171,19 +197,24 @@ public sealed interface LiveChange extends Change {
             implements LiveChange {}
 
     /** The inverse offer is over without an answer; what the framework said before stays. */
+    @TypeName("InverseOfferEnded")
     record InverseOfferEnded(AgentId agentId, FrameworkId frameworkId) implements LiveChange {}
 
     /** The framework is asked again at that time, if it is still there. */
+    @TypeName("InverseOfferAnswered")
     record InverseOfferAnswered(
             AgentId agentId, FrameworkId frameworkId, InverseOfferStatus status, Instant at, Instant againAt)
             implements LiveChange {}
 
     /** Nothing is planned any more of what the framework was asked for. */
+    @TypeName("InverseStandingForgotten")
     record InverseStandingForgotten(AgentId agentId, FrameworkId frameworkId) implements LiveChange {}
 
     /** Tasks of the agent are ended for the role: until it is over, nobody else is offered anything of the agent. */
+    @TypeName("AgentNominated")
     record AgentNominated(AgentId agentId, Role role) implements LiveChange {}
 
     /** The agent is everybody's again. */
+    @TypeName("NominationEnded")
     record NominationEnded(AgentId agentId) implements LiveChange {}
 }

@@ -56,7 +56,16 @@ final class AcceptHandler {
         if (!used || !call.filters().refuse().isZero()) {
             DeclineHandler.refuse(draft, frameworkId, first, use.left().minus(use.fresh()), call.filters(), now);
         }
-        return draft.build();
+        var outcome = draft.build();
+        var unsupported = view.capabilities().registryProblem(outcome.changes());
+        if (unsupported.isEmpty()) {
+            return outcome;
+        }
+        var rejection = new Result.Draft();
+        offers.forEach(offer -> Rescinds.ofOthers(view, rejection, offer, frameworkId, Cause.ACCEPTED));
+        drop(view, rejection, frameworkId, call, OperationState.OPERATION_ERROR, unsupported.get(), now);
+        DeclineHandler.refuse(rejection, frameworkId, first, offered, call.filters(), now);
+        return rejection.build();
     }
 
     /** Fills in the offers that are the caller's; returns what is wrong with the rest. */

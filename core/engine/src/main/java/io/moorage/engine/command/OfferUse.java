@@ -148,7 +148,8 @@ final class OfferUse {
                         && view.task(new TaskKey(frameworkId, task.taskId()), known)
                                 .isPresent());
         var wrong = Optional.ofNullable(faults.get(task.taskId()))
-                .or(() -> validation.problem(task, agent.id(), isTaken, left));
+                .or(() -> validation.problem(task, agent.id(), isTaken, left))
+                .or(() -> view.capabilities().launchProblem(task, LaunchTerms.of(role, framework()), agent.info()));
         if (wrong.isEmpty()) {
             left = left.beside(task.resources());
             launched.add(alike.of(task));

@@ -22,7 +22,7 @@ import java.util.Set;
 /**
  * What a handler may see: the newest state of the loop, the settings, and what the allocation keeps of agents.
  */
-public record View(ClusterState state, EngineConfig config, Allocation allocation) {
+public record View(ClusterState state, EngineConfig config, Allocation allocation, CapabilityGate capabilities) {
     /** What no state tells, or only to who looks at all of it. */
     public interface Allocation {
         /** The outstanding offers of an agent. */

@@ -9,6 +9,7 @@ public enum RefusalCode {
     /** The operator: something must be configured or repaired. */
     OPERATOR_FOREIGN_CLUSTER,
     OPERATOR_OVERCOMMITTED,
+    OPERATOR_UPGRADE_REQUIRED,
     /** Time: there is no room now. */
     CAPACITY_QUEUE_FULL
 }

@@ -12,6 +12,7 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
+import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
@@ -31,6 +32,7 @@ public sealed interface StatePage {
     String name();
 
     /** What belongs to no other page. */
+    @TypeName("Cluster")
     record Cluster(
             Optional<Epoch> epoch,
             int nextAgentNumber,
@@ -45,6 +47,7 @@ public sealed interface StatePage {
     }
 
     /** The agents of 64 slots with their tasks, what is offered of them and who was asked to leave them. */
+    @TypeName("Agents")
     record Agents(
             int number,
             List<AdmittedAgent> admitted,
@@ -83,6 +86,7 @@ public sealed interface StatePage {
     }
 
     /** A framework and the kills that are owed to it. */
+    @TypeName("Framework")
     record Framework(FrameworkId id, Optional<DecidedFramework> decided, Optional<Known> known, List<KillIntent> kills)
             implements StatePage {
         public Framework {
@@ -109,6 +113,7 @@ public sealed interface StatePage {
     }
 
     /** What is decided of a plugin, but for what it has put. */
+    @TypeName("Plugin")
     record Plugin(PluginId id, Optional<FrameworkId> frameworkId, Optional<WantedPlugin> wanted, boolean outOfProcess)
             implements StatePage {
         @Override
@@ -122,6 +127,7 @@ public sealed interface StatePage {
      *
      * @param entries not copied: those in which nothing changed are found by being the same
      */
+    @TypeName("Entries")
     record Entries(PluginId id, int number, Map<String, Blob> entries) implements StatePage {
         @Override
         public String name() {
@@ -130,6 +136,7 @@ public sealed interface StatePage {
     }
 
     /** A role of which something is decided. */
+    @TypeName("OfRole")
     record OfRole(DecidedRole role) implements StatePage {
         @Override
         public String name() {
@@ -138,6 +145,7 @@ public sealed interface StatePage {
     }
 
     /** The tokens that were not revoked. */
+    @TypeName("Tokens")
     record Tokens(List<IssuedToken> tokens) implements StatePage {
         public Tokens {
             tokens = List.copyOf(tokens);
@@ -150,6 +158,7 @@ public sealed interface StatePage {
     }
 
     /** A {@link Maintenance}, if any is planned. */
+    @TypeName("Planned")
     record Planned(MaintenanceSchedule schedule, List<MachineId> down) implements StatePage {
         public Planned {
             down = List.copyOf(down);

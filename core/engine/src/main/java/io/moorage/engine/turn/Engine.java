@@ -10,8 +10,10 @@ import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.OfferEnd;
+import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.ExplainHandler;
+import io.moorage.engine.command.GatedParts;
 import io.moorage.engine.command.Handlers;
 import io.moorage.engine.command.Result.Outcome;
 import io.moorage.engine.command.View;
@@ -36,6 +38,7 @@ import java.util.Set;
 /** Turns commands into turns: decides, applies at once, numbers. Knows nothing of commits; one thread only. */
 final class Engine {
     private final EngineConfig config;
+    private final CapabilityGate capabilities;
     private final Handlers handlers;
     private final DecisionNotes notes;
     private final Deadlines deadlines;
@@ -47,8 +50,9 @@ final class Engine {
     private ClusterState state;
     private long turns;
 
-    Engine(EngineConfig config, Allocators allocators, Decided decided) {
+    Engine(EngineConfig config, Allocators allocators, Decided decided, CapabilityGate capabilities) {
         this.config = config;
+        this.capabilities = capabilities;
         allocation = new AllocationIndex(config.allocation());
         outside = new OutsidePlans(allocators.outside());
         var recent = new RecentDecisions(config.decisionsKept());
@@ -97,10 +101,10 @@ final class Engine {
                 return allocation.silentRoles(id);
             }
         };
-        var parts = new Handlers.Parts() {
+        var applied = new Handlers.Parts() {
             @Override
             public View view() {
-                return new View(state, config, kept);
+                return new View(state, config, kept, capabilities);
             }
 
             @Override
@@ -110,6 +114,7 @@ final class Engine {
                 effects.addAll(outcome.effects());
             }
         };
+        var parts = new GatedParts(applied, capabilities);
         handlers.handle(parts, command, now);
         emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
         vacate.follow(command);

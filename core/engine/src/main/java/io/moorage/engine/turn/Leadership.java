@@ -2,6 +2,7 @@ package io.moorage.engine.turn;
 
 import io.moorage.api.Epoch;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.registry.AppendResult;
@@ -73,8 +74,22 @@ public final class Leadership {
             AppendPort registry,
             BooleanSupplier lease,
             Release release) {
+        this(epoch, decided, config, allocators, codec, registry, lease, release, CapabilityGate.SAME_VERSION);
+    }
+
+    /** A leadership among masters that may run different versions. */
+    public Leadership(
+            Epoch epoch,
+            Decided decided,
+            EngineConfig config,
+            Allocators allocators,
+            ChangeCodec codec,
+            AppendPort registry,
+            BooleanSupplier lease,
+            Release release,
+            CapabilityGate capabilities) {
         this.epoch = epoch;
-        this.engine = new Engine(config, allocators, decided);
+        this.engine = new Engine(config, allocators, decided, capabilities);
         this.decided = decided;
         this.codec = codec;
         this.registry = registry;

@@ -26,11 +26,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** An agent that records what it hears, holds what it is told to launch, and says only what the test says. */
 public final class FakeAgent {
     private final Scene scene;
+    private final SortedSet<String> capabilities = new TreeSet<>();
     private final String hostname;
     private final List<ToAgent> heard = new ArrayList<>();
     private final Map<TaskKey, ReportedTask> held = new LinkedHashMap<>();
@@ -87,7 +90,7 @@ public final class FakeAgent {
 
     /** Registers over the link that it has. */
     public FakeAgent list() {
-        var info = new AgentInfo(hostname, "10.0.0.1", 5051, resources, attributes, "test", domain);
+        var info = new AgentInfo(hostname, "10.0.0.1", 5051, resources, attributes, "test", domain, capabilities);
         var register = new ToMaster.Register(
                 id, id.map(known -> cluster), "boot", info, 1, converted, drain, List.copyOf(held.values()));
         scene.submit(new Command.RegisterAgent(session, register, identity));
@@ -254,6 +257,11 @@ public final class FakeAgent {
     /** The test looks only at what comes from here on. */
     public FakeAgent forgetHeard() {
         heard.clear();
+        return this;
+    }
+
+    public FakeAgent advertises(String capability) {
+        capabilities.add(capability);
         return this;
     }
 }

@@ -9,6 +9,7 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.Allocator;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.allocation.Snapshot;
+import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
@@ -55,6 +56,7 @@ public final class Scene {
     private final Queue<Snapshot> asked;
     private Consumer<Released> observer = released -> {};
     private Leadership leadership;
+    private CapabilityGate capabilities = CapabilityGate.SAME_VERSION;
     private static final int CYCLES_MAX = 10;
 
     private Runnable beforeCycle = () -> {};
@@ -122,7 +124,14 @@ public final class Scene {
                 new CborChanges(),
                 registry,
                 () -> lease,
-                this::release);
+                this::release,
+                capabilities);
+    }
+
+    /** Fails over to a leader that uses this gate. */
+    public Scene gatedBy(CapabilityGate gate) {
+        capabilities = gate;
+        return takeOver();
     }
 
     /** This leader is gone with what was parked; another leads from the committed image. Links and schedulers are gone. */

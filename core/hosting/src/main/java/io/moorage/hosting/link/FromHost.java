@@ -1,6 +1,7 @@
 package io.moorage.hosting.link;
 
 import io.moorage.api.PluginId;
+import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerDescription;
 
@@ -13,6 +14,7 @@ public sealed interface FromHost {
      * @param process names this life of the host's process: its next link takes the place of its last one
      * @param secret what the master gave the process if it started it itself; else a token of whoever did, if the master asks for one
      */
+    @TypeName("Hello")
     record Hello(
             int protocolVersion,
             String spiVersion,
@@ -34,11 +36,14 @@ public sealed interface FromHost {
     }
 
     /** The scheduler is made. */
+    @TypeName("Created")
     record Created(long call) implements FromHost {}
 
     /** What the scheduler answers to the event of that call. */
+    @TypeName("Returned")
     record Returned(long call, Batch batch) implements FromHost {}
 
     /** The call has failed; the scheduler goes on. */
+    @TypeName("Failed")
     record Failed(long call, String sentence) implements FromHost {}
 }

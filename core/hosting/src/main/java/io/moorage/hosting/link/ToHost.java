@@ -1,6 +1,7 @@
 package io.moorage.hosting.link;
 
 import io.moorage.api.Blob;
+import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Start;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 /** What the master tells a host. One call is under way at a time; its number comes back with the answer. */
 public sealed interface ToHost {
     /** The plugin is hosted from here on. */
+    @TypeName("Welcome")
     record Welcome(String masterVersion) implements ToHost {}
 
     /**
@@ -17,9 +19,11 @@ public sealed interface ToHost {
      *
      * @param permanent whether dialling again is useless until somebody has changed something
      */
+    @TypeName("Refused")
     record Refused(String sentence, boolean permanent) implements ToHost {}
 
     /** Some of the entries that the next {@link Create} begins with. */
+    @TypeName("State")
     record State(SortedMap<String, Blob> entries) implements ToHost {
         public State {
             entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
@@ -27,8 +31,10 @@ public sealed interface ToHost {
     }
 
     /** Makes a scheduler in place of the last one, from the pages before this and the start's own. */
+    @TypeName("Create")
     record Create(long call, Start start) implements ToHost {}
 
     /** One event for the scheduler that was made last. */
+    @TypeName("Deliver")
     record Deliver(long call, Delivery delivery) implements ToHost {}
 }

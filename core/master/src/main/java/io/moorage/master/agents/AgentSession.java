@@ -5,10 +5,12 @@ import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.command.Command;
+import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.RegistrationCheck;
+import io.moorage.link.Requirements;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.vertx.core.Context;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,6 +62,7 @@ final class AgentSession {
     private final AtomicBoolean closedToLoop = new AtomicBoolean();
     private int outboundBytes;
     private long pings;
+    private Set<String> capabilities = Set.of();
     private final AgentPulse pulse;
     private boolean reading = true;
     private boolean ending;
@@ -162,8 +166,21 @@ final class AgentSession {
         }
     }
 
+    /** Closing the link would not help: the agent would reconnect and be sent the same message. */
+    private boolean supported(ToAgent message) {
+        var missing = Requirements.missing(message, capabilities);
+        if (!missing.isEmpty()) {
+            LOG.error(
+                    "Cannot send {} to agent '{}': it lacks the capabilities {}. Upgrade the agent.",
+                    message.getClass().getSimpleName(),
+                    agentId.map(AgentId::value).orElse("unregistered"),
+                    missing);
+        }
+        return missing.isEmpty();
+    }
+
     private void write(ToAgent message, int messages) {
-        if (socket.isClosed() || ending) {
+        if (socket.isClosed() || ending || !supported(message)) {
             outboundMessages.addAndGet(-messages);
             return;
         }
@@ -298,7 +315,7 @@ final class AgentSession {
             return;
         }
         stage = Stage.EXPECTS_REGISTER;
-        send(new ToAgent.Leading(links.masterVersion()));
+        send(new ToAgent.Leading(links.masterVersion(), Capabilities.MASTER));
     }
 
     private void register(ToMaster.Register register) {
@@ -313,6 +330,7 @@ final class AgentSession {
             close(problem.get());
             return;
         }
+        capabilities = register.info().capabilities();
         stage = Stage.AWAITS_ADMISSION;
         submit(new Command.RegisterAgent(number, register, identity));
     }

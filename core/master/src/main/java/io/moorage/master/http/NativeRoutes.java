@@ -3,6 +3,7 @@ package io.moorage.master.http;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.command.Command;
 import io.moorage.hosting.link.HostProtocol;
+import io.moorage.link.Capabilities;
 import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
@@ -22,6 +23,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.security.cert.CertificateException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -273,7 +275,10 @@ public final class NativeRoutes {
     }
 
     private void version(RoutingContext context) {
-        Answers.json(context, 200, new JsonObject().put("version", parts.version()));
+        Answers.json(
+                context,
+                200,
+                new JsonObject().put("version", parts.version()).put("capabilities", List.copyOf(Capabilities.MASTER)));
     }
 
     private void events(RoutingContext context) {

@@ -2,20 +2,16 @@ package io.moorage.master.http;
 
 import io.moorage.master.identity.Door;
 import io.moorage.trust.MasterTrust;
-import io.moorage.trust.PeerRole;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.HostAndPort;
-import io.vertx.core.net.KeyCertOptions;
-import io.vertx.core.net.TrustOptions;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.HttpProxy;
@@ -26,7 +22,6 @@ import io.vertx.httpproxy.ProxyOptions;
 import io.vertx.httpproxy.ProxyResponse;
 import java.net.ConnectException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -58,14 +53,9 @@ public final class Standby {
     public Standby(Vertx vertx, BooleanSupplier leads, Supplier<Optional<String>> leader, Optional<MasterTrust> trust) {
         this.leads = leads;
         this.leader = leader;
-        var options = new HttpClientOptions()
+        var options = MasterClientOptions.of(trust)
                 .setConnectTimeout(CONNECT_MILLIS)
                 .setIdleTimeout(HttpEndpoint.IDLE_SECONDS); // a leader whose host died never ends its answers
-        trust.ifPresent(held -> options.setSsl(true)
-                .setVerifyHost(false) // its role is what counts
-                .setKeyCertOptions(KeyCertOptions.wrap(held.keys()))
-                .setTrustOptions(TrustOptions.wrap(held.trusting(PeerRole.MASTER)))
-                .setEnabledSecureTransportProtocols(Set.of("TLSv1.3")));
         client = vertx.createHttpClient(
                 options, new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)

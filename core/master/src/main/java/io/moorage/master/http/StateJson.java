@@ -107,6 +107,11 @@ final class StateJson {
             out.writeStringField("ip", known.info().ip());
             out.writeNumberField("port", known.info().port());
             out.writeStringField("version", known.info().version());
+            out.writeArrayFieldStart("capabilities");
+            for (var capability : known.info().capabilities()) {
+                out.writeString(capability);
+            }
+            out.writeEndArray();
             writeResources("resources", known.info().resources());
             writeResources("used", known.used());
             writeResources("offered", sum(offersByAgent.getOrDefault(agent.id(), List.of())));

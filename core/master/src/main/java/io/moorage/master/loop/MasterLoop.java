@@ -3,6 +3,7 @@ package io.moorage.master.loop;
 import io.moorage.api.Epoch;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.registry.AppendResult;
@@ -49,6 +50,7 @@ public final class MasterLoop implements AutoCloseable {
     private final DecidedImage image;
     private final ChangeCodec codec;
     private final EngineConfig config;
+    private final CapabilityGate capabilities;
     private final Function<Epoch, Allocators> allocators;
     private final Clock clock;
     private final LoopOutlet outlet;
@@ -72,6 +74,7 @@ public final class MasterLoop implements AutoCloseable {
             DecidedImage image,
             ChangeCodec codec,
             EngineConfig config,
+            CapabilityGate capabilities,
             Function<Epoch, Allocators> allocators,
             Clock clock,
             LoopOutlet outlet) {
@@ -79,6 +82,7 @@ public final class MasterLoop implements AutoCloseable {
         this.image = image;
         this.codec = codec;
         this.config = config;
+        this.capabilities = capabilities;
         this.allocators = allocators;
         this.clock = clock;
         this.outlet = outlet;
@@ -245,7 +249,8 @@ public final class MasterLoop implements AutoCloseable {
                 codec,
                 command -> append(number, epoch, command),
                 registry::holdsLease,
-                released -> released(epoch, released));
+                released -> released(epoch, released),
+                capabilities);
         leadership = beginning;
         outlet.began(epoch);
         beginning.begin(clock.instant());

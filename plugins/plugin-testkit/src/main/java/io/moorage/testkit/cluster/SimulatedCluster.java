@@ -10,6 +10,7 @@ import io.moorage.api.Value;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.state.AdmittedAgent.Standing;
+import io.moorage.link.Capabilities;
 import io.moorage.simulation.SimCluster;
 import io.moorage.simulation.SimHost;
 import io.moorage.simulation.SimNetwork;
@@ -98,7 +99,7 @@ public final class SimulatedCluster {
         var texts = new TreeMap<String, Value>();
         attributes.forEach((key, value) -> texts.put(key, new Value.Text(value)));
         var ip = "10.0.0." + (agents.size() + 1);
-        var info = new AgentInfo(name, ip, 5051, resources, texts, "simulated");
+        var info = new AgentInfo(name, ip, 5051, resources, texts, "simulated", Optional.empty(), Capabilities.AGENT);
         var agent = new SimulatedAgent(this, cluster.addAgent(info, task -> ending));
         agents.add(agent);
         agent.start();

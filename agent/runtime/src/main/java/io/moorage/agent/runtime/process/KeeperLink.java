@@ -63,9 +63,19 @@ final class KeeperLink implements AutoCloseable {
         return Optional.ofNullable(client);
     }
 
+    private static void logCapabilities(KeeperClient running) {
+        try {
+            LOG.info("Connected to a running keeper with the capabilities {}.", running.capabilities());
+        } catch (KeeperUnavailableException e) {
+            LOG.warn("Cannot read the capabilities of the keeper: {}", e.getMessage());
+        }
+    }
+
     private KeeperClient connect(KeeperListener connecting) throws KeeperUnavailableException {
         try {
-            return KeeperClient.connect(config.keeperDirectory(), connecting, config.keeperDeadline());
+            var running = KeeperClient.connect(config.keeperDirectory(), connecting, config.keeperDeadline());
+            logCapabilities(running);
+            return running;
         } catch (KeeperUnavailableException e) {
             LOG.debug("No keeper is listening yet: {}", e.getMessage());
         }

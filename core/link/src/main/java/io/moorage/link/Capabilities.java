@@ -1,0 +1,40 @@
+package io.moorage.link;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The capabilities that masters and agents of this version advertise. The first release advertises none. */
+public final class Capabilities {
+    /** The peer lists its capabilities. Without this one, an absent name may also be a feature that is older than the list. */
+    public static final String ADVERTISED = "capabilities";
+
+    public static final SortedSet<String> MASTER = sorted(Set.of(ADVERTISED));
+
+    /** The capabilities of every agent, whatever its host and configuration. */
+    public static final SortedSet<String> AGENT = sorted(Set.of(ADVERTISED));
+
+    static final int COUNT_MAX = 256;
+    static final int NAME_LENGTH_MAX = 128;
+
+    private Capabilities() {}
+
+    /** An immutable sorted copy; empty for null, which the codec passes when a peer omits the field. */
+    public static SortedSet<String> sorted(@Nullable Collection<String> names) {
+        return names == null ? Collections.emptySortedSet() : Collections.unmodifiableSortedSet(new TreeSet<>(names));
+    }
+
+    /** The required capabilities that are not advertised, sorted. */
+    public static List<String> missing(Set<String> required, Set<String> advertised) {
+        return required.isEmpty()
+                ? List.of()
+                : required.stream()
+                        .filter(name -> !advertised.contains(name))
+                        .sorted()
+                        .toList();
+    }
+}

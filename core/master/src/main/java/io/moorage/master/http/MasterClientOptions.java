@@ -1,0 +1,25 @@
+package io.moorage.master.http;
+
+import io.moorage.trust.MasterTrust;
+import io.moorage.trust.PeerRole;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.TrustOptions;
+import java.util.Optional;
+import java.util.Set;
+
+/** The options of an HTTP client that connects to other masters of the cluster. */
+public final class MasterClientOptions {
+    private MasterClientOptions() {}
+
+    /** Mutual TLS if the cluster has a secret, plain HTTP otherwise. */
+    public static HttpClientOptions of(Optional<MasterTrust> trust) {
+        var options = new HttpClientOptions();
+        trust.ifPresent(held -> options.setSsl(true)
+                .setVerifyHost(false) // The role in the certificate identifies a master, not its hostname.
+                .setKeyCertOptions(KeyCertOptions.wrap(held.keys()))
+                .setTrustOptions(TrustOptions.wrap(held.trusting(PeerRole.MASTER)))
+                .setEnabledSecureTransportProtocols(Set.of("TLSv1.3")));
+        return options;
+    }
+}
