@@ -41,6 +41,7 @@
     <module>distribution/browser-tests</module>
     <module>distribution/launcher</module>
     <module>distribution/mesos-clients</module>
+    <module>distribution/compatibility-tests</module>
     <module>distribution/architecture-tests</module>
   </modules>
 
@@ -69,6 +70,7 @@
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <japicmp.version>0.23.1</japicmp.version>
     <playwright.version>1.62.0</playwright.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <quartz.version>2.5.0</quartz.version>
@@ -252,6 +254,12 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <!-- Compares the plugin API with the last release by the rules of binary compatibility; the JDK has no such tool. -->
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -1,0 +1,67 @@
+package io.moorage.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the API, the workload library and the test kit with the release, using japicmp. */
+class BinaryCompatibilityTest {
+    private static final String SCHEDULER = "io/moorage/api/scheduler/Scheduler.class";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldKeepEveryReleasedClassAndMethod() throws Exception {
+        assertThat(incompatibilities(ApiSignatures.RELEASED, jar("current", ApiSignatures.read())))
+                .as("Changes that break released plugins; see docs/upgrades.md")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldDetectARenamedSpiMethod() throws IOException {
+        var released =
+                Objects.requireNonNull(Archives.read(ApiSignatures.RELEASED).get(SCHEDULER));
+        var renamed = ApiSignatures.edit(
+                released, type -> type.getMethods().getFirst().setName("renamed"));
+
+        assertThat(incompatibilities(jar("old", Map.of(SCHEDULER, released)), jar("new", Map.of(SCHEDULER, renamed))))
+                .contains("REMOVED METHOD", "renamed(");
+    }
+
+    private Path jar(String name, Map<String, byte[]> classes) throws IOException {
+        var jar = directory.resolve(name + ".jar");
+        Archives.write(jar, new TreeMap<>(classes));
+        return jar;
+    }
+
+    /** Includes source incompatibilities: a new abstract method links, but fails when it is called on an old plugin. */
+    private static String incompatibilities(Path released, Path current) {
+        var options = new JarArchiveComparatorOptions();
+        options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
+        options.setOldClassPath(List.of(released.toString()));
+        options.setNewClassPath(List.of(current.toString()));
+        options.setNoAnnotations(true);
+        var classes = new JarArchiveComparator(options)
+                .compare(
+                        new JApiCmpArchive(released.toFile(), "released"),
+                        new JApiCmpArchive(current.toFile(), "current"));
+        assertThat(classes).isNotEmpty();
+        classes.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+        var report = Options.newDefault();
+        report.setOutputOnlyModifications(true);
+        return classes.isEmpty() ? "" : new StdoutOutputGenerator(report, classes).generate();
+    }
+}

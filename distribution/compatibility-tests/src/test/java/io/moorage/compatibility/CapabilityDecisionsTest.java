@@ -1,0 +1,96 @@
+package io.moorage.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.format.Compatible;
+import io.moorage.api.format.Requires;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.link.Capabilities;
+import io.moorage.link.RecordGraph;
+import io.moorage.link.ToMaster;
+import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The golden records cover every released element, so an element that they lack is new and needs a decision. */
+class CapabilityDecisionsTest {
+    @Test
+    void shouldDecideOnEveryAdditionToATransmittedFormat() throws IOException {
+        var golden = GoldenRecord.readAll();
+        var transmitted = Stream.concat(Formats.gated().stream(), Formats.pluginHost().stream())
+                .toList();
+
+        assertThat(undecided(transmitted, golden))
+                .as("New transmitted elements without @Requires or @Compatible; see docs/upgrades.md")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldRequireCapabilitiesOnlyWhereASenderChecksThem() {
+        assertThat(requiring(Formats.all()))
+                .as("@Requires is enforced only on the agent link and in the registry")
+                .isEqualTo(requiring(Formats.gated()));
+    }
+
+    @Test
+    void shouldAdvertiseEveryCapabilityThatMastersNeed() {
+        var needed = Stream.of(ToMaster.class, DurableChange.class)
+                .flatMap(CapabilityDecisionsTest::requiring)
+                .map(element -> element.getAnnotation(Requires.class).value());
+
+        assertThat(needed).isSubsetOf(Capabilities.MASTER);
+    }
+
+    record Released(int slot) {}
+
+    record Extended(
+            int slot,
+            @Requires("tty") Optional<String> tty,
+            @Compatible("A hint.") Optional<String> hint,
+            Optional<String> secret) {}
+
+    @Test
+    void shouldDetectAFieldWithoutADecision() throws NoSuchFieldException {
+        var released = Format.cbor("sample", Released.class);
+        var golden = GoldenRecord.of(released, released.encode(new Released(3)));
+
+        assertThat(undecided(List.of(Format.cbor("sample", Extended.class)), Map.of("sample", List.of(golden))))
+                .containsExactly(Extended.class.getDeclaredField("secret"));
+    }
+
+    private static Set<AnnotatedElement> undecided(List<Format<?>> formats, Map<String, List<GoldenRecord>> records) {
+        var released = new HashSet<AnnotatedElement>();
+        for (var format : formats) {
+            for (var golden : records.getOrDefault(format.name(), List.of())) {
+                var tree = Optional.of(format.tree(golden.bytes()));
+                released.addAll(Contents.of(format.decode(golden.bytes()), tree).elements());
+            }
+        }
+        Predicate<AnnotatedElement> follow = element -> released.contains(element) || !isDecided(element);
+        return formats.stream()
+                .flatMap(format -> Contents.possible(format.type(), follow).stream())
+                .filter(element -> !released.contains(element))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isDecided(AnnotatedElement element) {
+        return element.isAnnotationPresent(Requires.class) || element.isAnnotationPresent(Compatible.class);
+    }
+
+    private static Set<AnnotatedElement> requiring(List<Format<?>> formats) {
+        return formats.stream().flatMap(format -> requiring(format.type())).collect(Collectors.toSet());
+    }
+
+    private static Stream<AnnotatedElement> requiring(Class<?> root) {
+        return RecordGraph.reachable(root, element -> true).stream()
+                .filter(element -> element.isAnnotationPresent(Requires.class));
+    }
+}

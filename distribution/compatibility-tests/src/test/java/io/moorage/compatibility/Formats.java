@@ -1,0 +1,59 @@
+package io.moorage.compatibility;
+
+import io.moorage.agent.engine.JournalRecord;
+import io.moorage.agent.keeper.KeeperFormats;
+import io.moorage.batch.engine.BatchFormats;
+import io.moorage.cron.engine.CronFormats;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.grid.GridFormats;
+import io.moorage.hosting.link.FromHost;
+import io.moorage.hosting.link.HostProtocol;
+import io.moorage.hosting.link.ToHost;
+import io.moorage.link.Frame;
+import io.moorage.master.http.EventFormat;
+import io.moorage.master.loop.CborChangeCodec;
+import io.moorage.service.engine.ServiceFormats;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Every stored or transmitted format. Those with package-private codecs are declared in their own packages. */
+final class Formats {
+    /** The envelope that the registry codec writes. */
+    record Turn(List<DurableChange> changes) {}
+
+    private Formats() {}
+
+    /** The formats whose senders enforce {@code @Requires}. */
+    static List<Format<?>> gated() {
+        var registry = new CborChangeCodec();
+        return List.of(
+                Format.cbor("link", Frame.class),
+                Format.of(
+                        "registry",
+                        Turn.class,
+                        Format.Encoding.VERSIONED_CBOR,
+                        turn -> registry.encode(turn.changes()),
+                        bytes -> new Turn(registry.decode(bytes))));
+    }
+
+    static List<Format<?>> pluginHost() {
+        return List.of(
+                Format.versioned("from-host", FromHost.class, HostProtocol.FROM_HOST),
+                Format.versioned("to-host", ToHost.class, HostProtocol.TO_HOST));
+    }
+
+    static List<Format<?>> all() {
+        List<Format<?>> single = List.of(Format.cbor("journal", JournalRecord.class), EventFormat.get());
+        return Stream.of(
+                        gated(),
+                        pluginHost(),
+                        single,
+                        GridFormats.all(),
+                        KeeperFormats.all(),
+                        ServiceFormats.all(),
+                        CronFormats.all(),
+                        BatchFormats.all())
+                .flatMap(List::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+package io.moorage.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.AgentInfo;
+import io.moorage.api.Offer;
+import io.moorage.api.Value;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One record as the release wrote it.
+ *
+ * @param values what the release read from a positional layout, where the bytes do not name their meaning
+ */
+record GoldenRecord(String hex, List<String> values) {
+    private static final String FILE = "records.zip";
+    private static final int DRAWS_MAX = 500_000;
+
+    byte[] bytes() {
+        return HexFormat.of().parseHex(hex);
+    }
+
+    /** The records of each format, by its name. */
+    static Map<String, List<GoldenRecord>> readAll() throws IOException {
+        var records = new TreeMap<String, List<GoldenRecord>>();
+        for (var entry : Archives.read(Release.FIXTURES.resolve(FILE)).entrySet()) {
+            records.put(entry.getKey(), List.of(Trees.JSON.readValue(entry.getValue(), GoldenRecord[].class)));
+        }
+        return records;
+    }
+
+    static void writeAll() throws IOException {
+        var entries = new TreeMap<String, byte[]>();
+        for (var format : Formats.all()) {
+            List<?> values = format.examples().isEmpty() ? covering(format) : format.examples();
+            var records = values.stream()
+                    .map(value -> of(format, format.encode(value)))
+                    .toList();
+            entries.put(format.name(), Trees.JSON.writeValueAsBytes(records));
+        }
+        Archives.write(Release.FIXTURES.resolve(FILE), entries);
+    }
+
+    static GoldenRecord of(Format<?> format, byte[] bytes) {
+        List<String> values = format.encoding() == Format.Encoding.FIXED
+                ? Contents.of(format.decode(bytes), Optional.empty()).leaves()
+                : List.of();
+        return new GoldenRecord(HexFormat.of().formatHex(bytes), values);
+    }
+
+    /** Values that together contain every record, component and enum constant of the format. */
+    private static List<Object> covering(Format<?> format) {
+        var uncovered = Contents.possible(format.type(), element -> true);
+        if (!uncovered.contains(AgentInfo.class) && !uncovered.contains(Offer.class)) {
+            // Only attributes can be texts; resources reject them.
+            uncovered.removeAll(Contents.possible(Value.Text.class, element -> true));
+        }
+        var random = new RandomValues();
+        var values = new ArrayList<Object>();
+        for (int draw = 0; draw < DRAWS_MAX && !uncovered.isEmpty(); draw++) {
+            var value = random.next(format.type());
+            if (uncovered.removeAll(Contents.of(value, Optional.empty()).elements())) {
+                values.add(value);
+            }
+        }
+        assertThat(uncovered)
+                .as("Elements of '%s' without a generated value", format)
+                .isEmpty();
+        return values;
+    }
+}

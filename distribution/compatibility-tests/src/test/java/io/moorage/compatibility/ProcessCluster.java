@@ -1,0 +1,186 @@
+package io.moorage.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** A master and an agent on loopback, each a process that can be replaced by one from another installation. */
+final class ProcessCluster implements AutoCloseable {
+    private final Path home;
+    private final Path jdk;
+    private final String master = "127.0.0.1:" + freePort();
+    private final String agent = "127.0.0.1:" + freePort();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Map<String, Process> processes = new TreeMap<>();
+
+    ProcessCluster(Path home) throws IOException {
+        this.home = home;
+        // The agent journals JAVA_HOME; the link keeps the host's path out of fixtures.
+        jdk = Files.createSymbolicLink(home.resolve("jdk"), Path.of(System.getProperty("java.home")));
+    }
+
+    static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    void restartMaster(Path installation) throws IOException, InterruptedException {
+        stop("master");
+        start(installation, "master", "--http", master);
+        Await.until(() -> get("/moorage/v1/ready"));
+        awaitAgent(processes.containsKey("agent"));
+    }
+
+    void restartAgent(Path installation) throws IOException, InterruptedException {
+        stop("agent");
+        awaitAgent(false);
+        start(
+                installation,
+                "agent",
+                "--http",
+                agent,
+                "--master",
+                master,
+                "--ip",
+                "127.0.0.1",
+                "--runtime",
+                "process",
+                "--resources",
+                "cpus:4;mem:2048;disk:2048;ports:[31000-31099]");
+        awaitAgent(true);
+    }
+
+    /** Starts a service, a cron job and a batch job. Each task appends its pid to a file and keeps running. */
+    void runInEachFramework(String name) throws IOException, InterruptedException {
+        int expected = pids().size() + 3;
+        var command = "echo $$ >> %s; exec sleep 3600".formatted(home.resolve("pids"));
+        var task = Trees.JSON.createObjectNode().put("cpus", 0.1).put("mem", 32).put("disk", 1);
+        send(
+                "POST",
+                "/v2/apps",
+                task.deepCopy().put("id", name).put("cmd", command).toString());
+        task.put("command", command);
+        send(
+                "POST",
+                "/moorage/v1/batch",
+                task.deepCopy().put("id", name).put("array", 1).toString());
+        send(
+                "POST",
+                "/scheduler/iso8601",
+                task.put("name", name)
+                        .put("schedule", "R/2100-01-01T00:00:00Z/P1D")
+                        .toString());
+        send("PUT", "/scheduler/job/" + name, "");
+        Await.until(() -> {
+            assertThat(pids()).hasSize(expected);
+            assertThat(runningTasks()).hasSize(expected);
+        });
+    }
+
+    /** The pid of every task that was ever started, in order. */
+    List<Long> pids() throws IOException {
+        var file = home.resolve("pids");
+        return Files.exists(file)
+                ? Files.readAllLines(file).stream().map(Long::valueOf).toList()
+                : List.of();
+    }
+
+    List<String> runningTasks() throws IOException, InterruptedException {
+        return get("/tasks")
+                .path("tasks")
+                .valueStream()
+                .filter(task -> task.path("state").asText().equals("TASK_RUNNING"))
+                .map(task -> task.path("id").asText())
+                .toList();
+    }
+
+    Path keeperDirectory() {
+        return home.resolve("agent/keeper");
+    }
+
+    Optional<ProcessHandle> keeper() throws IOException {
+        var file = keeperDirectory().resolve("keeper.pid");
+        return Files.exists(file)
+                ? ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
+                : Optional.empty();
+    }
+
+    JsonNode get(String path) throws IOException, InterruptedException {
+        return Trees.JSON.readTree(send("GET", path, ""));
+    }
+
+    String send(String method, String path, String body) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create("http://" + master + path))
+                .timeout(Duration.ofMinutes(1))
+                .header("content-type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode())
+                .as("%s %s: %s", method, path, response.body())
+                .isBetween(200, 299);
+        return response.body();
+    }
+
+    /** Sends SIGTERM, as a service manager does. */
+    void stop(String role) throws InterruptedException {
+        var process = processes.get(role);
+        if (process != null) {
+            process.destroy();
+            assertThat(process.waitFor(1, TimeUnit.MINUTES))
+                    .as("The %s exits", role)
+                    .isTrue();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        processes.values().forEach(process -> process.destroyForcibly().onExit().join());
+        keeper().ifPresent(keeper -> {
+            var tasks = keeper.descendants().toList();
+            keeper.destroyForcibly();
+            tasks.forEach(ProcessHandle::destroyForcibly);
+        });
+        http.close();
+        Files.delete(jdk);
+    }
+
+    private void awaitAgent(boolean connected) throws InterruptedException {
+        Await.until(() -> assertThat(
+                        get("/moorage/v1/state").at("/agents/0/connected").asBoolean())
+                .as("The agent is connected; logs are in %s", home)
+                .isEqualTo(connected));
+    }
+
+    private void start(Path installation, String role, String... options) throws IOException {
+        var command = new ArrayList<>(List.of(jdk + "/bin/java", "-Djava.home=" + jdk));
+        command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-Dmoorage.home=" + installation, "-jar", installation + "/moor.jar"));
+        command.addAll(List.of(role, "--hostname", "localhost", "--data", home + "/" + role));
+        command.addAll(List.of(options));
+        var builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        home.resolve(role + ".log").toFile()));
+        builder.environment().clear();
+        builder.environment().putAll(Map.of("HOME", home.toString(), "PATH", "/usr/bin:/bin"));
+        processes.put(role, builder.start());
+    }
+}
