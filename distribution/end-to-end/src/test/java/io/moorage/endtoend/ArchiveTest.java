@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -83,6 +84,12 @@ class ArchiveTest {
     }
 
     @Test
+    void shouldContainTheManualWithoutBrokenLinks() throws IOException {
+        assertThat(moorage.root().resolve("docs/services.md")).isNotEmptyFile();
+        assertThat(MarkdownLinks.broken(moorage.root())).isEmpty();
+    }
+
+    @Test
     void shouldSayItsVersionAndItsVerbs() throws Exception {
         // when
         var version = moorage.moor("version");
@@ -100,6 +107,8 @@ class ArchiveTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("packaging")
     void shouldStartFromACacheTheSecondTimeAndReplaceOneThatIsBroken() throws Exception {
         // given a first start
         moorage.moorWithCache("up", "--detach", "--http", "127.0.0.1:0");
@@ -125,6 +134,8 @@ class ArchiveTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("packaging")
     void shouldBeTheSameBytesWhenItIsBuiltAgain() throws Exception {
         // given
         byte[] first = Files.readAllBytes(archive);

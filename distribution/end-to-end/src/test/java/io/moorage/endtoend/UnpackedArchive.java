@@ -104,8 +104,7 @@ final class UnpackedArchive implements AutoCloseable {
         environment.put("HOME", home.toString());
         var command = new ArrayList<>(List.of(root.resolve("moor").toString()));
         command.addAll(List.of(arguments));
-        return execute(
-                Map.of("PATH", programs.toString(), "HOME", home.toString()), folder, command.toArray(String[]::new));
+        return execute(environment, folder, command.toArray(String[]::new));
     }
 
     Path root() {
