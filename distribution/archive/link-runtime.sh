@@ -9,6 +9,11 @@ set -euo pipefail
 MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 
 runtime=${1:?the folder of the runtime is missing}
+mkdir -p "$(dirname "$runtime")"
+# The archive and the image share this runtime and may be built at the same time.
+exec 9>"$runtime.lock"
+flock 9
+
 java_home=${JAVA_HOME:-$(dirname "$(dirname "$(readlink -f "$(command -v javac || echo /none/none)")")")}
 if [ ! -x "$java_home/bin/jlink" ]; then
   echo "link-runtime: no jlink in '$java_home'. Set JAVA_HOME to a JDK of 21 or newer." >&2
@@ -18,7 +23,6 @@ fi
 made_of="$(cksum <"$java_home/release") $(cksum <"${BASH_SOURCE[0]}")"
 if [ "$(cat "$runtime.made-of" 2>/dev/null || true)" = "$made_of" ]; then exit 0; fi
 rm -rf "$runtime"
-mkdir -p "$(dirname "$runtime")"
 # Its archive of loaded classes makes each start faster; the second one is for heaps of 32 GB and more, which nothing here has.
 "$java_home/bin/jlink" --add-modules "$MODULES" --strip-debug --no-header-files --no-man-pages --compress zip-6 --generate-cds-archive \
   --output "$runtime"

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Bundles of every kind count as pebbles on a table do; each case is a hundred seeds. */
+@Tag("simulation")
 class ResourceKindsTest {
-    private static final int PER_CASE = 100;
+    private static final int PER_CASE = Boolean.getBoolean("moorage.test.full") ? 100 : 20;
 
     static LongStream cases() {
         return LongStream.range(0, 30);

@@ -15,12 +15,14 @@ import io.moorage.api.ResourceOperation.Unreserve;
 import io.moorage.api.Value.Scalar;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("simulation")
 class ResourceOperationTest {
-    private static final int PER_CASE = 100;
+    private static final int PER_CASE = Boolean.getBoolean("moorage.test.full") ? 100 : 20;
     private static final Role WEB = new Role("web");
     private static final ResourceKind RESERVED = ResourceKind.reserved(Reservation.fixed(WEB));
     private static final Disk DATA = disk("data", Optional.empty());

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -57,6 +58,8 @@ class AllocatorEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldRefuseAnAllocatorThatIsNotThere() {
         // when
         var refused = terminal.run(

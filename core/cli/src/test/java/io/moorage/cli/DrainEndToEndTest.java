@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -52,6 +53,8 @@ class DrainEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldHaveANewAgentAfterTheOnlyOneWasMarkedGone() throws Exception {
         // given
         up.start();

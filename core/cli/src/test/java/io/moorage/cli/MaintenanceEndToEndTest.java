@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -83,6 +84,8 @@ class MaintenanceEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTakeAMachineDownThroughKill9AndBringItUp() throws Exception {
         // given
         up.start("--agents", "2");

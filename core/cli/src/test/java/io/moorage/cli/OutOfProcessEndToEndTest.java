@@ -11,12 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The service framework's own zip in a process of its own, under a real {@code up}; its app's task sees none of it. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("full")
+@Tag("faults")
 class OutOfProcessEndToEndTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -103,6 +104,8 @@ class UpEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldNotLeaveTasksOfAgentsBehindThatItDoesNotStart() throws Exception {
         // given
         assertThat(up("--agents", "2").exitCode()).isZero();
@@ -151,6 +154,8 @@ class UpEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldStopAsSoonAsItIsReadyWhenItIsATrial() {
         // when
         var trial = terminal.run("up", "--trial", "--http", "127.0.0.1:0", "--data", data.toString());

@@ -116,6 +116,6 @@ class ResourcesCodecTest {
         // when, then
         assertThatThrownBy(() -> json.decode(bytes))
                 .isInstanceOf(CodecException.class)
-                .hasMessageContaining("two shapes");
+                .hasMessageContaining("two value types");
     }
 }

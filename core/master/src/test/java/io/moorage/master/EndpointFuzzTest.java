@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
  * moorage.fuzz.seconds}, and from another beginning with {@code moorage.fuzz.seed}. A request that broke it is written to {@code target/fuzz}; moved to
  * {@link #CORPUS} it is sent first from then on.
  */
+@Tag("simulation")
 class EndpointFuzzTest {
-    private static final Duration BUDGET = Duration.ofSeconds(Long.getLong("moorage.fuzz.seconds", 15));
+    private static final Duration BUDGET =
+            Duration.ofSeconds(Long.getLong("moorage.fuzz.seconds", Boolean.getBoolean("moorage.test.full") ? 15 : 3));
     private static final long FIRST_SEED = Long.getLong("moorage.fuzz.seed", 0);
     private static final Path CORPUS = Path.of("src/test/resources/fuzz");
     private static final String SUBSCRIBE = """

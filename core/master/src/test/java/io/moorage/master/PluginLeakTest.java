@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,6 +38,8 @@ class PluginLeakTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "open files are counted in /proc")
+    @Tag("full")
+    @Tag("scenarios")
     void shouldLeaveNothingBehindAfterFiftyInstallsAndRemovals() throws IOException {
         // given
         var library = Library.jar(data, "1");

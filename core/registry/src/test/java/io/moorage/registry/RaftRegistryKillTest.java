@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes of their own, so that they can be killed and can be seen to end. */
 class RaftRegistryKillTest {
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = Boolean.getBoolean("moorage.test.full") ? 3 : 1;
     private static final int ACKNOWLEDGED_PER_ROUND = 400;
     private static final int SNAPSHOT_ENTRIES = 250;
     private static final long EXIT_SECONDS = 30;
@@ -37,6 +38,7 @@ class RaftRegistryKillTest {
     }
 
     @Test
+    @Tag("faults")
     void shouldHaveEveryAcknowledgedCommandOnceAndInOrderAfterEachKill() throws Exception {
         var dir = folder.resolve("registry");
         for (int round = 0; round < ROUNDS; round++) {

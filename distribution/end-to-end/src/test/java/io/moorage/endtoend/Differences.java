@@ -187,11 +187,17 @@ final class Differences {
 
     /** What has no line, and lines that nothing is any more. */
     List<String> problems() {
-        var problems = new ArrayList<String>();
-        unknown.forEach((where, detail) -> problems.add("%s  <- %s".formatted(where, shortened(detail))));
+        var problems = new ArrayList<>(unlisted());
         known.stream()
                 .filter(line -> line.always() && !met.contains(line))
                 .forEach(line -> problems.add("No longer differs, take the line out: " + line.text()));
         return problems;
+    }
+
+    /** Returns the differences that were found but are not listed. */
+    List<String> unlisted() {
+        return unknown.entrySet().stream()
+                .map(found -> "%s  <- %s".formatted(found.getKey(), shortened(found.getValue())))
+                .toList();
     }
 }

@@ -39,6 +39,8 @@ class DockerFaultsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldReplaceWhatACutOffAgentRunsAndEndTheSurplusWhenItIsBack() throws Exception {
         // given
         network = new OneNetwork(IMPATIENT_SECONDS);
@@ -67,6 +69,8 @@ class DockerFaultsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldLeaveTasksAloneWhenTheMasterStandsStill() throws Exception {
         // given
         network = new OneNetwork(PATIENT_SECONDS);
@@ -90,6 +94,8 @@ class DockerFaultsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldLeaveTasksAloneWhenAnotherMasterStartsOnTheVolumeOfAKilledOne() throws Exception {
         // given
         network = new OneNetwork(PATIENT_SECONDS);
@@ -133,6 +139,8 @@ class DockerFaultsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldReplaceAtOnceWhatAKilledAgentRanWhenItIsBack() throws Exception {
         // given
         network = new OneNetwork(PATIENT_SECONDS);

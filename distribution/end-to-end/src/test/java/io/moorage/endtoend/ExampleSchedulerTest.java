@@ -16,12 +16,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The example scheduler as a zip in DATA/plugins, with real agents that come, die and return. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("full")
+@Tag("scenarios")
 class ExampleSchedulerTest {
     private static final String JOB = "/moorage/v1/everywhere/sleeper";
     /** How long it sleeps, and the word by which its processes are found. */

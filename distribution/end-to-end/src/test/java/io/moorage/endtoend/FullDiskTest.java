@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of a master is full: it can decide nothing, so its process ends, for whoever keeps it running to know. */
 @Tag("root")
+@Tag("full")
+@Tag("faults")
 class FullDiskTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int APPS_MAX = 200;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,6 +33,8 @@ class KillEachProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldServeTheWebExampleAndReplaceItWhenItIsKilled() throws Exception {
         // given
         var app = Files.readString(Path.of("../../examples/web.json")).replace("\"instances\": 2", "\"instances\": 1");
@@ -52,6 +55,8 @@ class KillEachProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldKeepTasksAndAppsWhenTheMasterIsKilled() throws Exception {
         // given
         machine.post(sleeper());
@@ -87,6 +92,8 @@ class KillEachProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTellTheSignalOfATaskThatEndedWhileNoAgentRan() throws Exception {
         // given
         machine.post(sleeper());
@@ -106,6 +113,8 @@ class KillEachProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldKeepTasksWhenTheAgentIsKilled() throws Exception {
         // given
         machine.post(sleeper());
@@ -123,6 +132,8 @@ class KillEachProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldKeepTasksWhenTheKeeperIsKilled() throws Exception {
         // given
         machine.post(sleeper());

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** What a task of one of Mesos' frameworks asks for, from the call to the process, over the death of its agent. */
 @Tag("root")
+@Tag("full")
+@Tag("faults")
 class MesosTaskTest {
     private static final String SUBSCRIBE =
             "{\"type\":\"SUBSCRIBE\",\"subscribe\":{\"framework_info\":{\"user\":\"nobody\",\"name\":\"f\",\"roles\":[\"*\"],"

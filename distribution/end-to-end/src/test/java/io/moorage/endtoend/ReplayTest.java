@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,22 @@ class ReplayTest {
     }
 
     @Test
+    void shouldSubscribeAndLaunchAsMesosDid(@TempDir Path home) throws IOException {
+        // given
+        var differences = new Differences();
+        try (var cluster = new ReplayedCluster(home)) {
+            // when
+            Stream.of("scheduler-01-subscribe", "scheduler-02-launch-finish", "scheduler-13-protobuf")
+                    .forEach(name -> new Scenario(name, List.of(Kind.BIG), Map.of()).replay(cluster, differences));
+        }
+
+        // then
+        assertThat(differences.unlisted()).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("replay")
     void shouldAnswerAsMesosDid(@TempDir Path home) throws IOException {
         // given
         var differences = new Differences();

@@ -16,12 +16,13 @@ import org.testcontainers.DockerClientFactory;
 
 /** The Docker engine of this host, Moorage's image in it, and what the tests of this checkout left there. */
 final class TestEngine {
-    static final String IMAGE = "moorage:test";
-
     /** Its value is the checkout, so that two of them may share an engine. */
     private static final String LABEL = "org.moorage.end-to-end";
 
     private static final Path IMAGES = Path.of("../images").toAbsolutePath().normalize();
+
+    /** One tag per checkout, so that a concurrent build elsewhere cannot replace the image under test. */
+    static final String IMAGE = "moorage:test-" + Integer.toHexString(IMAGES.hashCode());
 
     private TestEngine() {}
 

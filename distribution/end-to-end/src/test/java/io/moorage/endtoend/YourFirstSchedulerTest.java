@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.condition.OS;
  * no network. The port of the text is the only thing that is not taken from it.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("full")
+@Tag("packaging")
 class YourFirstSchedulerTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path LAUNCHER = ROOT.resolve("distribution/launcher/target");

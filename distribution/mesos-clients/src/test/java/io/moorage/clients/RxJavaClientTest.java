@@ -9,6 +9,7 @@ import org.apache.mesos.v1.Protos.FrameworkID;
 import org.apache.mesos.v1.Protos.TaskState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,8 @@ class RxJavaClientTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldFindItsTasksAfterEverythingElseDied() throws Exception {
         // given
         FrameworkID id;

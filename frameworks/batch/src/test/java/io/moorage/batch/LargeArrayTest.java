@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What large arrays cost: in the registry, in memory, and in one turn. The host checks that no turn puts more than it may. */
@@ -43,6 +44,8 @@ class LargeArrayTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("simulation")
     void shouldKeepABoundedStateOfAHundredThousandTasksThatEnded() {
         // given
         host.addAgent("a1", 50);
@@ -78,6 +81,8 @@ class LargeArrayTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("simulation")
     void shouldRetryTheLargestArrayInOneTurn() {
         // given
         host.addAgent("a1", 50);

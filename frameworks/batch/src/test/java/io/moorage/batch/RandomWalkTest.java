@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,9 +21,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * index runs twice at a time; no job has more under way than its concurrency. When calm returns every task has ended as its agent saw
  * it end, or is said to have ended unseen.
  */
+@Tag("simulation")
 class RandomWalkTest {
     private static final int STEPS = 1_500;
-    private static final int SEEDS = 20;
+    private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 20 : 4;
     private static final int AGENTS = 4;
 
     static LongStream seeds() {

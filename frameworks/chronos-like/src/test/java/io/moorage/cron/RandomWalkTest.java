@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,9 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * slot has been launched twice, but for those that provably never were, and no two runs of a job overlap that may not. In the
  * end every slot was launched or is reported missed.
  */
+@Tag("simulation")
 class RandomWalkTest {
     private static final int STEPS = 800;
-    private static final int SEEDS = 12;
+    private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 12 : 3;
     private static final int AGENTS = 3;
     private static final int JOBS = 3;
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,9 +21,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Anything may happen in any order: users, crashes, lost agents, restarts, lost batches. At every step no app has more places
  * taken than it may; when calm returns every app has as many instances as it wants, and nothing else runs.
  */
+@Tag("simulation")
 class RandomWalkTest {
     private static final int STEPS = 2_000;
-    private static final int SEEDS = 50;
+    private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 50 : 10;
     private static final int AGENTS = 4;
     /** In every so many a walk maintenance is planned and cancelled, too. */
     private static final int WALKS_PER_MAINTENANCE = 5;

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -252,6 +253,7 @@ class MesosAgentApiTest {
     /** Recorded requests with bytes changed, cut off and doubled, at any path: each has an answer, and none is a failure of the agent. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("simulation")
     void shouldHaveAnAnswerToWhateverIsSent(long seed) throws Exception {
         // given
         var random = new Random(seed);
@@ -262,7 +264,8 @@ class MesosAgentApiTest {
                 List.of("/files/read", "/files/browse", "/state", "/containers", "/logging/toggle", "/slave(1)/flags");
         var values = List.of("-2", "0", "99999999999999999999", "", "%00", "%c3%28", "%252e%252e", "/slave/log", "f");
 
-        for (int i = 0; i < 150; i++) {
+        int requests = Boolean.getBoolean("moorage.test.full") ? 150 : 25;
+        for (int i = 0; i < requests; i++) {
             // when
             var body = spoiled(bodies.get(random.nextInt(bodies.size())).getBytes(StandardCharsets.UTF_8), random);
             var posted = RunningAgent.HTTP.send(

@@ -3,6 +3,7 @@ package io.moorage.agent.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,8 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * An agent that is cut off between any two of its orders, and started again over its journal, keeps every promise of one that is
  * not: no task runs twice, a terminal status once said never changes, every accepted task gets one, no check tells the same twice, and all is given back.
  */
+@Tag("simulation")
 class RestartPropertyTest {
-    private static final int SEEDS_A_CASE = 60;
+    private static final int SEEDS_A_CASE = Boolean.getBoolean("moorage.test.full") ? 60 : 10;
     private static final int STEPS = 150;
 
     @ParameterizedTest

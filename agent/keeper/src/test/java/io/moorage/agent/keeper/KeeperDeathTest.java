@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +116,8 @@ class KeeperDeathTest {
     /** Wherever in a stream of starts the keeper dies: after the same starts are asked of the next one, each task has one process, no more. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 8, 13, 21})
+    @Tag("full")
+    @Tag("faults")
     void shouldRunEachOfManyTasksOnce(int answersBeforeDeath) throws Exception {
         int count = 30;
         try (var keeper = new RunningKeeper(dir);

@@ -13,10 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FrameworkMessagesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    'roles':['a','b','a'] |  | 'FrameworkInfo.roles' has 'a' more than once. Name each role once.
-                    'roles':['b','a'] | 'suppressed_roles':['c'] | Suppressed roles are some of the framework's, but of { c } it has only { a, b }.
-                    'roles':['a'] | 'offer_constraints':{'role_constraints':{'c':{}}} | 'offer_constraints' are for role 'c', but the framework is only in { a }.
-                    'roles':['a'],'offer_filters':{'a':{'min_allocatable_resources':{'quantities':[{}]}}} |  | Invalid 'min_allocatable_resources': a set of quantities is empty. Name an amount in it, or leave it out.
+                    'roles':['a','b','a'] |  | 'FrameworkInfo.roles' contains 'a' more than once. Remove the duplicate.
+                    'roles':['b','a'] | 'suppressed_roles':['c'] | Suppressed roles { c } must be a subset of the framework's roles { a, b }.
+                    'roles':['a'] | 'offer_constraints':{'role_constraints':{'c':{}}} | 'offer_constraints' refers to role 'c', but the framework's roles are { a }.
+                    'roles':['a'],'offer_filters':{'a':{'min_allocatable_resources':{'quantities':[{}]}}} |  | Invalid 'min_allocatable_resources': a set of quantities is empty. Add a quantity or remove the set.
                     """)
     void shouldSayWhatIsWrongWithRoles(String info, String beside, String sentence) {
         var json = "{'framework_info':{'user':'u','name':'n','capabilities':[{'type':'MULTI_ROLE'}],%s},%s}"

@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("faults")
 class JournalKillTest {
-    private static final int ROUNDS = 6;
+    private static final int ROUNDS = Boolean.getBoolean("moorage.test.full") ? 6 : 2;
 
     @TempDir
     Path directory;

@@ -86,6 +86,8 @@ class EngineOutageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTellTruthAfterEngineWasKilledAndCameBack() throws Exception {
         // given
         begin("--live-restore");
@@ -119,6 +121,8 @@ class EngineOutageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTellTruthAfterEngineStoppedItsContainers() throws Exception {
         // given
         begin();
@@ -136,6 +140,8 @@ class EngineOutageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTellNothingWhileEngineHangsAndFailNewLaunchesInTime() throws Exception {
         // given
         begin();
@@ -167,6 +173,8 @@ class EngineOutageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldDeliverSignalAndAdoptWhenEngineComesBack() throws Exception {
         // given
         begin("--live-restore");
@@ -210,6 +218,8 @@ class EngineOutageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldNotWaitLongForEngineThatHangs() throws Exception {
         // given
         begin();

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /** The same promises with cgroups of version 2; on a hybrid host without limits, for version 1 has their controllers. */
 @Tag("root")
 @EnabledIf(value = "hasCgroups", disabledReason = "needs root and a writable cgroup2 file system")
+@Tag("full")
+@Tag("scenarios")
 class UnifiedCgroupContainerizerTest extends ProcessContainerizerTest {
     static boolean hasCgroups() throws IOException {
         return KeeperContainers.holds(UnifiedCgroups::isolator);
