@@ -57,6 +57,7 @@
     <pf4j.version>3.15.0</pf4j.version>
     <jackson.version>2.22.4</jackson.version>
     <docker-java.version>3.7.1</docker-java.version>
+    <httpclient.version>5.6.5</httpclient.version>
     <jna.version>5.18.1</jna.version>
     <bouncycastle.version>1.83</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
@@ -183,6 +184,12 @@
         <groupId>com.github.docker-java</groupId>
         <artifactId>docker-java-transport-zerodep</artifactId>
         <version>${docker-java.version}</version>
+      </dependency>
+      <!-- Downloads task files. The JDK's clients reject URLs that curl accepts, and send no password to a proxy for HTTPS. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <!-- Writes certificates, which the JDK can only read; docker-java brings it along anyway, in an older version. -->
       <dependency>
