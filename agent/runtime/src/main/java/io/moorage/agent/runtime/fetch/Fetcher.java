@@ -3,37 +3,28 @@ package io.moorage.agent.runtime.fetch;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.FetchUri;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.URL;
-import java.net.URLConnection;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Fetches files, as Mesos' fetcher does. Blocks; an interrupt ends it, on a virtual thread also while it reads from a socket. */
 public final class Fetcher {
-    private static final int REDIRECTS_MAX = 10;
-    /** Where a server may send the fetcher on: never to files of this host. */
-    private static final Set<String> WEB = Set.of("http", "https");
-
-    private final int stallMillis;
+    private final Downloader downloader;
     private final LongAdder succeeded = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
     /** @param stall after which a server that sends nothing is given up */
     public Fetcher(Duration stall) {
-        this.stallMillis = Math.toIntExact(stall.toMillis());
+        this(stall, System.getenv());
+    }
+
+    Fetcher(Duration stall, Map<String, String> environment) {
+        downloader = new Downloader(stall, new ProxyVariables(environment));
     }
 
     /**
@@ -81,7 +72,9 @@ public final class Fetcher {
 
     /** Without what may be secret. */
     private static String shown(String address) {
-        return address.replaceFirst("://[^/@]*@", "://").replaceFirst("\\?.*", "");
+        // The first alternative also covers a password with an unescaped '/', '?' or '#'.
+        return address.replaceFirst("(:/+)(?:[^/@:\\[]*:(?!\\d*/)[^@]*@(?:[^/?#]*@)?|[^/?#]*@)", "$1")
+                .replaceFirst("(?s)\\?.*", "");
     }
 
     private void fetch(SandboxWriter writer, FetchUri uri) throws IOException, InterruptedException {
@@ -89,11 +82,11 @@ public final class Fetcher {
         if (uri.value().startsWith("/")) {
             writer.copy(Path.of(uri.value()), target);
         } else {
-            var address = URI.create(uri.value());
-            var scheme = address.getScheme() == null ? "" : address.getScheme().toLowerCase(Locale.ROOT);
+            var address = uri.value().strip();
+            var scheme = FetchUrl.schemeOf(address);
             switch (scheme) {
-                case "file" -> writer.copy(Path.of(address.getPath()), target);
-                case "http", "https", "ftp" -> download(address.toURL(), writer, target);
+                case "file" -> writer.copy(Path.of(FetchUrl.decode(path(address))), target);
+                case "http", "https", "ftp" -> downloader.download(FetchUrl.parse(address), writer, target);
                 default ->
                     throw new IOException("fetching from '%s' is not supported; use http, https, ftp or file"
                             .formatted(scheme.isEmpty() ? "a relative path" : scheme));
@@ -107,7 +100,7 @@ public final class Fetcher {
     }
 
     private static Path target(Path sandbox, FetchUri uri) throws IOException {
-        var path = uri.value().replaceFirst("^[A-Za-z]+://[^/]*", "").replaceFirst("[?#].*", "");
+        var path = path(uri.value().strip());
         var name = uri.outputFile().orElse(path.substring(path.lastIndexOf('/') + 1));
         var target = sandbox.resolve(name).normalize();
         if (name.isEmpty() || !target.startsWith(sandbox) || target.equals(sandbox)) {
@@ -116,49 +109,7 @@ public final class Fetcher {
         return target;
     }
 
-    private void download(URL first, SandboxWriter writer, Path target) throws IOException, InterruptedException {
-        var url = first;
-        for (int hop = 0; hop <= REDIRECTS_MAX; hop++) {
-            var connection = url.openConnection();
-            connection.setConnectTimeout(stallMillis);
-            connection.setReadTimeout(stallMillis);
-            authorize(connection);
-            if (connection instanceof HttpURLConnection http) {
-                http.setInstanceFollowRedirects(false); // it would not go from http to https
-                int status = http.getResponseCode();
-                var location = http.getHeaderField("location");
-                if (status / 100 == 3 && location != null) {
-                    var next = URI.create(url.toString()).resolve(location);
-                    if (!WEB.contains(String.valueOf(next.getScheme()).toLowerCase(Locale.ROOT))) {
-                        throw new IOException("redirects to scheme '%s' are not allowed".formatted(next.getScheme()));
-                    }
-                    url = next.toURL();
-                    http.disconnect();
-                    continue;
-                }
-                if (status != HttpURLConnection.HTTP_OK) {
-                    http.disconnect();
-                    throw new IOException("the server returned status %d".formatted(status));
-                }
-            }
-            try (InputStream in = connection.getInputStream()) {
-                writer.write(in, target);
-            }
-            return;
-        }
-        throw new IOException("too many redirects (limit %d)".formatted(REDIRECTS_MAX));
-    }
-
-    /** As curl does with a name and a password in an address. */
-    private static void authorize(URLConnection connection) {
-        var user = connection.getURL().getUserInfo();
-        if (user != null && connection instanceof HttpURLConnection) {
-            connection.setRequestProperty(
-                    "Authorization",
-                    "Basic "
-                            + Base64.getEncoder()
-                                    .encodeToString(URLDecoder.decode(user, StandardCharsets.UTF_8)
-                                            .getBytes(StandardCharsets.UTF_8)));
-        }
+    private static String path(String address) {
+        return address.replaceFirst("[?#].*", "").replaceFirst("^[A-Za-z]+:(//[^/]*)?", "");
     }
 }

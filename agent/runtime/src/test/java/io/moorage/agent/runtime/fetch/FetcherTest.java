@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FetcherTest {
-    private final Fetcher fetcher = new Fetcher(Duration.ofSeconds(10));
+    private final Fetcher fetcher = new Fetcher(Duration.ofSeconds(10), Map.of());
 
     @TempDir
     private Path directory;

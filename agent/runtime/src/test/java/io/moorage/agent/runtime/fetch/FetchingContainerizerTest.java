@@ -35,7 +35,9 @@ class FetchingContainerizerTest {
 
     private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
     private final FetchingContainerizer containerizer = new FetchingContainerizer(
-            new RecordingContainerizer(heard::add), new Fetcher(Duration.ofSeconds(30)), HostUsers.agentAlone());
+            new RecordingContainerizer(heard::add),
+            new Fetcher(Duration.ofSeconds(30), Map.of()),
+            HostUsers.agentAlone());
 
     @TempDir
     private Path directory;

@@ -1,0 +1,93 @@
+package io.moorage.agent.runtime.fetch;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.TruncatedChunkException;
+
+/** Downloads a file over HTTP, HTTPS or FTP, and fails if the file is incomplete. Blocks. */
+final class Downloader {
+    private static final int REDIRECTS_MAX = 50; // curl's default
+    /** Excludes {@code file}, so that a server cannot make the agent read local files. */
+    private static final Set<String> REDIRECT_SCHEMES = Set.of("", "http", "https");
+
+    private static final Pattern NOT_IN_URI = Pattern.compile("[\"<>\\[\\]\\\\^`{|}]|%(?!\\p{XDigit}{2})");
+
+    private final Duration stall;
+    private final ProxyVariables proxies;
+
+    Downloader(Duration stall, ProxyVariables proxies) {
+        this.stall = stall;
+        this.proxies = proxies;
+    }
+
+    void download(FetchUrl first, SandboxWriter writer, Path target) throws IOException, InterruptedException {
+        if (first.scheme().equals("ftp") && proxies.proxyFor(first).isEmpty()) {
+            ftp(first, writer, target);
+            return;
+        }
+        var url = first;
+        for (int hop = 0; hop <= REDIRECTS_MAX; hop++) {
+            var proxy = proxies.proxyFor(url);
+            try (var call = new HttpCall(url, proxy, stall)) {
+                var response = call.send();
+                if (response.getCode() == HttpStatus.SC_OK) {
+                    var body = response.getEntity();
+                    writer.write(body == null ? InputStream.nullInputStream() : body.getContent(), target);
+                    return;
+                }
+                var location = response.getFirstHeader("Location");
+                if (response.getCode() / 100 != 3 || location == null) {
+                    throw new IOException("the server returned status %d%s"
+                            .formatted(
+                                    response.getCode(),
+                                    proxy.map(via -> " through proxy " + via.hostAndPort())
+                                            .orElse("")));
+                }
+                url = redirect(url, location.getValue());
+            } catch (ConnectionClosedException | TruncatedChunkException e) {
+                throw new IOException("the download was truncated: " + e.getMessage(), e);
+            }
+        }
+        throw new IOException("too many redirects (limit %d)".formatted(REDIRECTS_MAX));
+    }
+
+    private static FetchUrl redirect(FetchUrl from, String location) throws IOException {
+        var scheme = FetchUrl.schemeOf(location);
+        if (!REDIRECT_SCHEMES.contains(scheme)) {
+            throw new IOException("redirects to scheme '%s' are not allowed".formatted(scheme));
+        }
+        return from.resolve(location);
+    }
+
+    private void ftp(FetchUrl url, SandboxWriter writer, Path target) throws IOException, InterruptedException {
+        var login = url.userInfo().isEmpty() ? "" : escape(url.user()) + ":" + escape(url.password()) + "@";
+        var path = NOT_IN_URI.matcher(url.target()).replaceAll(match -> escape(match.group()));
+        var connection =
+                URI.create("ftp://" + login + url.hostAndPort() + path).toURL().openConnection();
+        connection.setConnectTimeout(Math.toIntExact(stall.toMillis()));
+        connection.setReadTimeout(Math.toIntExact(stall.toMillis()));
+        try (var in = connection.getInputStream()) {
+            long expected = connection.getContentLengthLong();
+            writer.write(in, target);
+            long received = Files.size(target);
+            if (received < expected) {
+                throw new IOException(
+                        "the download was truncated: received %d of %d bytes".formatted(received, expected));
+            }
+        }
+    }
+
+    private static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}
