@@ -33,7 +33,9 @@ final class StarvationInvariant {
 
     private final OfferRules rules;
     private final Map<FrameworkId, Instant> waitsSince = new HashMap<>();
-    private final Map<FrameworkId, Map<AgentId, Instant>> refusesUntil = new HashMap<>();
+    private final Map<FrameworkId, Map<Refused, Instant>> refusesUntil = new HashMap<>();
+
+    private record Refused(Role role, AgentId agent) {}
 
     StarvationInvariant(OfferRules rules) {
         this.rules = rules;
@@ -63,10 +65,17 @@ final class StarvationInvariant {
             case FilterSet c ->
                 refusesUntil
                         .computeIfAbsent(c.frameworkId(), id -> new HashMap<>())
-                        .merge(c.agentId(), c.until(), (one, other) -> one.isAfter(other) ? one : other);
+                        .merge(
+                                new Refused(c.role(), c.agentId()),
+                                c.until(),
+                                (one, other) -> one.isAfter(other) ? one : other);
             case FrameworkConnected c -> forget(c.frameworkId());
             case FrameworkUpdated c -> forget(c.frameworkId());
-            case RolesRevived c -> refusesUntil.remove(c.frameworkId());
+            case RolesRevived c ->
+                refusesUntil
+                        .getOrDefault(c.frameworkId(), new HashMap<>())
+                        .keySet()
+                        .removeIf(refused -> c.roles().contains(refused.role()));
             case RolesSuppressed c -> waitsSince.remove(c.frameworkId());
             case OffersUnanswered c -> waitsSince.remove(c.frameworkId());
             default -> {}
@@ -111,7 +120,10 @@ final class StarvationInvariant {
                         .filter(role -> !framework.suppressed().contains(role))
                         .anyMatch(role -> offered.allocatableTo(role).equals(offered)
                                 && mayBeOffered(state, framework, role, agent));
-                if (may && !refuses.getOrDefault(agent, Instant.MIN).isAfter(made.madeAt())) {
+                boolean refused = framework.info().roles().stream()
+                        .anyMatch(role -> refuses.getOrDefault(new Refused(role, agent), Instant.MIN)
+                                .isAfter(made.madeAt()));
+                if (may && !refused) {
                     return Optional.of(agent);
                 }
             }

@@ -365,7 +365,11 @@ final class FollowedChanges {
     }
 
     private void rolesRevived(RolesRevived change, ClusterState after) {
-        claimants.of(change.frameworkId()).forEach(claimant -> filters.forget(claimant, agents::due));
+        claimants.of(change.frameworkId()).forEach(claimant -> {
+            if (change.roles().contains(claimants.claimant(claimant).role())) {
+                filters.forget(claimant, agents::due);
+            }
+        });
         after.live()
                 .framework(change.frameworkId())
                 .filter(LiveFramework::connected)

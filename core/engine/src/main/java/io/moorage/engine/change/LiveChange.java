@@ -152,7 +152,7 @@ public sealed interface LiveChange extends Change {
         }
     }
 
-    /** The roles want offers again, and every filter of the framework is forgotten. */
+    /** The roles want offers again, and their filters are cleared. */
     @TypeName("RolesRevived")
     record RolesRevived(FrameworkId frameworkId, Set<Role> roles) implements LiveChange {
         public RolesRevived {

@@ -90,7 +90,8 @@ final class SlowAllocation {
                 filters.removeIf(filter -> filter.frameworkId().equals(c.frameworkId())
                         && !filter.until().isAfter(c.at()));
             case RolesRevived c -> {
-                forgetFilters(c.frameworkId());
+                filters.removeIf(filter -> filter.frameworkId().equals(c.frameworkId())
+                        && c.roles().contains(filter.role()));
                 hear(c.frameworkId(), c.roles());
             }
             case FrameworkConnected c -> {

@@ -154,6 +154,24 @@ class DeclineTest {
     }
 
     @Test
+    void shouldKeepTheFiltersOfRolesThatAreNotRevived() {
+        // given
+        framework.decline(framework.offerOf(agent), Duration.ofDays(1));
+        var both = new FakeFramework(scene, "both").in("a", "b").subscribe();
+        both.decline(both.offerOf(agent), Duration.ofHours(1));
+        both.decline(both.offerOf(agent), Duration.ofHours(1));
+
+        // when
+        both.call(new Revive(Set.of(new Role("a"))));
+
+        // then
+        assertThat(both.offerOf(agent).role()).isEqualTo(new Role("a"));
+        both.decline(both.offerOf(agent), Duration.ofHours(1));
+        scene.advance(Duration.ofMinutes(1));
+        assertThat(both.offers()).isEmpty();
+    }
+
+    @Test
     void shouldKeepOutstandingOffersWhenSuppressed() {
         // when
         framework.call(new Suppress(Set.of(Role.DEFAULT)));

@@ -99,7 +99,7 @@ public final class Chronicle {
             }
             case LiveChange.FilterSet set -> past(set.frameworkId()).refusals().add(set.role(), set.until(), now);
             case LiveChange.RolesRevived revived ->
-                past(revived.frameworkId()).refusals().clear();
+                past(revived.frameworkId()).refusals().clear(revived.roles());
             case LiveChange.FrameworkRemoved removed -> removed(turn, removed.frameworkId(), now);
             case LiveChange.OffersMade made -> counts.add("allocator/mesos/allocation_runs");
             case DurableChange.AgentDeactivated deactivated -> shown(turn, deactivated.agentId());

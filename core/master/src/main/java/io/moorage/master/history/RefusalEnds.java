@@ -34,6 +34,10 @@ final class RefusalEnds {
         byRole.clear();
     }
 
+    synchronized void clear(Set<Role> roles) {
+        byRole.keySet().removeAll(roles);
+    }
+
     /** It is in no other role any more. */
     synchronized void retain(Set<Role> roles) {
         byRole.keySet().retainAll(roles);

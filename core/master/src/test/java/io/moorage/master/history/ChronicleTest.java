@@ -238,6 +238,7 @@ class ChronicleTest {
         for (int seconds : List.of(5, 5, 60)) {
             turn(new LiveChange.FilterSet(FRAMEWORK, AGENT, ROLE, Resources.of(1, 1, 1), NOW.plusSeconds(seconds)));
         }
+        turn(new LiveChange.RolesRevived(FRAMEWORK, Set.of(new Role("other"))));
 
         // then
         assertThat(refusals(Duration.ZERO)).isEqualTo(3);

@@ -49,7 +49,7 @@ final class TaskMessages {
             if (task.has("executor")) {
                 throw unserved("'executor'", "Specify a command instead.");
             }
-            task.messages("resources").forEach(TaskMessages::requireSome);
+            task.messages("resources").forEach(TaskMessages::requireRepresentable);
             var resources = ResourceMessages.read(task.messages("resources"));
             return new TaskInfo(
                     id,
@@ -71,10 +71,10 @@ final class TaskMessages {
         }
     }
 
-    /** Amounts have three decimals: a smaller one is nothing, and the task would run without what it asked for. */
-    private static void requireSome(Message resource) {
+    /** As in Mesos, exactly 0 is valid, but any other amount that rounds to 0 is not. */
+    private static void requireRepresentable(Message resource) {
         var amount = resource.message("scalar").flatMap(scalar -> scalar.decimal("value"));
-        if (amount.isPresent() && Scalar.of(amount.get()).thousandths() == 0) {
+        if (amount.isPresent() && amount.get() != 0 && Scalar.of(amount.get()).thousandths() == 0) {
             throw new IllegalArgumentException(
                     "Resource '%s:%s' is invalid: Invalid scalar resource: value <= 0. Request at least 0.001, or omit the resource."
                             .formatted(

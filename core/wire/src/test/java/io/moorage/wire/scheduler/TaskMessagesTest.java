@@ -7,6 +7,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.CheckInfo;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
@@ -80,7 +81,24 @@ class TaskMessagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.0001", "0"})
+    @ValueSource(
+            strings = {
+                "'name':'disk','type':'SCALAR','scalar':{'value':0}",
+                "'name':'gpus','type':'SCALAR','scalar':{'value':-0.0}",
+                "'name':'cpus','type':'SCALAR','scalar':{'value':0}",
+                "'name':'cpus','type':'SCALAR','scalar':{'value':0},'revocable':{}",
+                "'name':'disk','type':'SCALAR','scalar':{'value':0},'role':'web','reservation':{}",
+                "'name':'ports','type':'RANGES','ranges':{}",
+                "'name':'slots','type':'SET','set':{}"
+            })
+    void shouldIgnoreEmptyResources(String resource) throws Exception {
+        var json = TASK.formatted("'data':''").replace("}}],", "}},{%s}],".formatted(resource));
+
+        assertThat(task(json, "").resources()).isEqualTo(Resources.of(1, 0, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0001", "-0.0001"})
     void shouldRefuseWhoAsksForLessThanThereIsOfAnything(String amount) {
         assertThatThrownBy(() -> task(
                         TASK.replace("'value':1}", "'value':%s}".formatted(amount))
