@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             "init                       create the cluster secret; pass the file to each master with --cluster-secret",
             "token --master HOST:PORT   print a token for 'moor agent join' on another host",
             "authority                  print the CA certificate, for browsers and curl --cacert",
+            "rotate                     reissue an old cluster's CA certificate for strict TLS clients",
             "",
             "Run these on a host that holds the secret. They do not need a running master."
         })
@@ -35,7 +36,8 @@ final class ClusterVerb extends Verb {
     enum Action {
         init,
         token,
-        authority
+        authority,
+        rotate
     }
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
@@ -75,6 +77,7 @@ final class ClusterVerb extends Verb {
             case init -> init();
             case token -> token();
             case authority -> authority();
+            case rotate -> rotate();
         };
     }
 
@@ -139,6 +142,31 @@ final class ClusterVerb extends Verb {
                 .put("expiresAt", token.expires().toString())
                 .put("uses", uses));
         say(token.text(secret));
+        return ExitCode.OK;
+    }
+
+    private ExitCode rotate() {
+        boolean rotated;
+        try {
+            rotated = ClusterSecret.rotateAuthority(secretFile());
+        } catch (IOException failed) {
+            throw FailedException.refused(
+                    "Cannot rotate the CA certificate.",
+                    String.valueOf(failed.getMessage()),
+                    "Pass the secret with --cluster-secret FILE, and check that its directory is writable.");
+        }
+        var certificate = Authority.of(secret()).certificate();
+        new Authorities(surroundings()).remember(certificate);
+        answer(Json.object().put("rotated", rotated).put("fingerprint", Certificates.fingerprint(certificate)));
+        if (rotated) {
+            say("Reissued the CA certificate of '%s'. Agents, tokens and the old certificate stay valid."
+                    .formatted(secretFile()));
+            say("Run this command on every master's host, and restart the masters one at a time.");
+            say("Give strict clients the output of 'moor cluster authority'.");
+        } else {
+            say(
+                    "The CA certificate is already in the current format; nothing changed. Replacing its key requires a new secret.");
+        }
         return ExitCode.OK;
     }
 

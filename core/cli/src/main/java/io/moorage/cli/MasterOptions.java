@@ -124,6 +124,9 @@ final class MasterOptions {
     @Mixin
     private IdentityOptions identity = new IdentityOptions();
 
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
+
     /** As Mesos' flags name them. */
     private enum Order {
         drf(Sorter.DRF),
@@ -141,7 +144,13 @@ final class MasterOptions {
         var asking = identity.config();
         try {
             return new MasterFlags(
-                    new HttpConfig(address.host(), address.port(), insecureListen, names, Shown.NOTHING),
+                    new HttpConfig(
+                            address.host(),
+                            address.port(),
+                            insecureListen,
+                            names,
+                            Shown.NOTHING,
+                            tls.config(asking.secret().isPresent())),
                     trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
                     HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
                     HostVerb.seconds("--offer-timeout", offerTimeout),

@@ -3,6 +3,7 @@ package io.moorage.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.trust.Authority;
+import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.JoinToken;
@@ -66,6 +67,28 @@ class ClusterVerbTest {
         assertThat(token.masters()).containsExactly("10.0.0.1:5050", "10.0.0.2:5050");
         assertThat(token.uses()).isEqualTo(3);
         assertThat(token.expires()).isEqualTo(Terminal.NOW.plus(Duration.ofMinutes(30)));
+    }
+
+    @Test
+    void shouldRotateALegacyAuthorityOnceAndKeepItsTokensValid() throws IOException {
+        // given
+        var file = home.resolve(".moor/cluster.secret");
+        ClusterSecret.create(file, AuthorityFormat.LEGACY);
+        var before = terminal.run("cluster", "authority").output();
+        var token = terminal.run("cluster", "token", "--master", "10.0.0.1").output();
+
+        // when
+        var rotated = terminal.run("cluster", "rotate");
+
+        // then
+        assertThat(rotated.output()).contains("Reissued");
+        assertThat(terminal.run("cluster", "authority").output())
+                .contains("CERTIFICATE")
+                .isNotEqualTo(before);
+        assertThat(JoinToken.check(ClusterSecret.read(file), token, Terminal.NOW)
+                        .token())
+                .isPresent();
+        assertThat(terminal.run("cluster", "rotate").output()).contains("nothing changed");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.MasterTrust;
@@ -104,7 +105,8 @@ final class DataDirectory implements AutoCloseable {
         if (ofCluster.isPresent()) {
             return ClusterSecret.read(ofCluster.get());
         }
-        return Files.exists(own) ? ClusterSecret.read(own) : ClusterSecret.create(own);
+        // This secret only signs tokens, so it keeps the format that every version reads.
+        return Files.exists(own) ? ClusterSecret.read(own) : ClusterSecret.create(own, AuthorityFormat.LEGACY);
     }
 
     /** For {@code curl --cacert}. Gives its fingerprint. */

@@ -10,9 +10,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
+import java.util.HexFormat;
 import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -20,9 +22,11 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
 import org.bouncycastle.crypto.Signer;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.params.ECNamedDomainParameters;
@@ -48,23 +52,36 @@ public final class Authority {
     private static final Duration SKEW = Duration.ofMinutes(10);
 
     private static final String CURVE = "P-256"; // what every browser takes
-    private static final X500Name NAME = new X500Name("CN=Moorage cluster authority");
+    private static final String NAME = "CN=Moorage cluster authority";
+    private static final int NAME_ID_BYTES = 8;
+    private static final int SERIAL_BYTES = 16;
     /** The cluster as a whole must not die by a date (RFC 5280, section 4.1.2.5, for "no good end"). */
     private static final Instant END = Instant.parse("9999-12-31T23:59:59Z");
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
     private final ECPrivateKeyParameters key;
+    private final X500Name name;
+    private final byte[] keyId;
     private final X509Certificate certificate;
     private final SecureRandom random = new SecureRandom();
 
-    private Authority(ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey) {
+    private Authority(ECPrivateKeyParameters key, SubjectPublicKeyInfo publicKey, AuthorityFormat format) {
         this.key = key;
-        var builder = new X509v3CertificateBuilder(
-                NAME, BigInteger.ONE, Date.from(BEGINNING), Date.from(END), NAME, publicKey);
+        keyId = keyId(publicKey).getKeyIdentifier();
+        name = new X500Name(
+                format == AuthorityFormat.UNIQUE
+                        ? NAME + " " + HexFormat.of().formatHex(keyId, 0, NAME_ID_BYTES)
+                        : NAME);
+        boolean legacy = format == AuthorityFormat.LEGACY;
+        var serial = legacy ? BigInteger.ONE : new BigInteger(1, keyId, 0, SERIAL_BYTES);
+        var builder = new X509v3CertificateBuilder(name, serial, Date.from(BEGINNING), Date.from(END), name, publicKey);
         certificate = signed(builder, extensions -> {
             extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            if (!legacy) {
+                addKeyIds(extensions, publicKey);
+            }
         });
     }
 
@@ -81,7 +98,8 @@ public final class Authority {
         try {
             return new Authority(
                     new ECPrivateKeyParameters(scalar, domain),
-                    SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new ECPublicKeyParameters(point, domain)));
+                    SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new ECPublicKeyParameters(point, domain)),
+                    secret.authorityFormat());
         } catch (IOException e) {
             throw new IllegalStateException("Cannot encode the public key.", e);
         }
@@ -98,13 +116,14 @@ public final class Authority {
      * @param hosts names and addresses by which it is reached, for clients that know nothing of roles; an agent without any answers nobody
      */
     public X509Certificate issue(PublicKey publicKey, Peer peer, Collection<String> hosts, Instant now) {
+        var subjectKey = SubjectPublicKeyInfo.getInstance(publicKey.getEncoded());
         var builder = new X509v3CertificateBuilder(
-                NAME,
+                name,
                 new BigInteger(127, random).add(BigInteger.ONE),
                 Date.from(now.minus(SKEW)),
                 Date.from(now.plus(LIFE)),
                 new X500Name("CN=Moorage " + peer.role().word()),
-                SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()));
+                subjectKey);
         var names = new ArrayList<GeneralName>();
         names.add(new GeneralName(GeneralName.uniformResourceIdentifier, peer.uri()));
         for (var host : hosts) {
@@ -119,7 +138,18 @@ public final class Authority {
             extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
             extensions.addExtension(
                     Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
+            addKeyIds(extensions, subjectKey);
         });
+    }
+
+    /** Adds the key identifiers that RFC 5280 requires (sections 4.2.1.1 and 4.2.1.2). */
+    private void addKeyIds(X509v3CertificateBuilder builder, SubjectPublicKeyInfo subjectKey) throws IOException {
+        builder.addExtension(Extension.subjectKeyIdentifier, false, keyId(subjectKey));
+        builder.addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(keyId));
+    }
+
+    private static SubjectKeyIdentifier keyId(SubjectPublicKeyInfo publicKey) {
+        return new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicKey);
     }
 
     private static boolean isAddress(String host) {

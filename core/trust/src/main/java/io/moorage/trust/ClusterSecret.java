@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Base64;
 
 /**
@@ -21,9 +22,11 @@ public final class ClusterSecret {
     private static final byte[] SALT = "moorage".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] secret;
+    private final AuthorityFormat authorityFormat;
 
-    private ClusterSecret(byte[] secret) {
+    private ClusterSecret(byte[] secret, AuthorityFormat authorityFormat) {
         this.secret = secret;
+        this.authorityFormat = authorityFormat;
     }
 
     /**
@@ -32,19 +35,49 @@ public final class ClusterSecret {
      * @throws IOException with a sentence if the file is there: who overwrites a secret locks a cluster out of itself
      */
     public static ClusterSecret create(Path file) throws IOException {
+        return create(file, AuthorityFormat.UNIQUE);
+    }
+
+    /** Creates a secret with the given CA format. The first release reads only {@link AuthorityFormat#LEGACY}. */
+    public static ClusterSecret create(Path file, AuthorityFormat format) throws IOException {
         var secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
-        var text = "%s %s%n"
-                .formatted(VERSION_1, Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
+        var created = new ClusterSecret(secret, format);
         try {
-            OwnedFile.create(file, text);
+            OwnedFile.create(file, created.encoded());
         } catch (FileAlreadyExistsException e) {
             throw new IOException(
                     "'%s' already exists, and replacing a cluster secret would lock out the cluster's masters and agents. Use the existing secret, or specify another file."
                             .formatted(file),
                     e);
         }
-        return new ClusterSecret(secret);
+        return created;
+    }
+
+    /**
+     * Switches a secret file from the legacy CA certificate to the rotated one.
+     *
+     * @return false if the file does not specify the legacy certificate, and was left unchanged
+     */
+    public static boolean rotateAuthority(Path file) throws IOException {
+        var current = read(file);
+        if (current.authorityFormat != AuthorityFormat.LEGACY) {
+            return false;
+        }
+        OwnedFile.replace(file.toRealPath(), new ClusterSecret(current.secret, AuthorityFormat.ROTATED).encoded());
+        return true;
+    }
+
+    public AuthorityFormat authorityFormat() {
+        return authorityFormat;
+    }
+
+    private String encoded() {
+        return "%s %s%s%n"
+                .formatted(
+                        VERSION_1,
+                        Base64.getUrlEncoder().withoutPadding().encodeToString(secret),
+                        authorityFormat.suffix());
     }
 
     /**
@@ -74,12 +107,16 @@ public final class ClusterSecret {
     }
 
     private static ClusterSecret parse(Path file, String text) throws IOException {
-        var parts = text.split(" ", 2);
-        if (parts.length == 2 && parts[0].equals(VERSION_1)) {
+        var parts = text.split(" ", 3);
+        var suffix = parts.length == 3 ? " " + parts[2] : "";
+        var format = Arrays.stream(AuthorityFormat.values())
+                .filter(known -> known.suffix().equals(suffix))
+                .findFirst();
+        if (parts.length >= 2 && parts[0].equals(VERSION_1) && format.isPresent()) {
             try {
                 var secret = Base64.getUrlDecoder().decode(parts[1]);
                 if (secret.length == SECRET_BYTES) {
-                    return new ClusterSecret(secret);
+                    return new ClusterSecret(secret, format.get());
                 }
             } catch (IllegalArgumentException e) {
                 // Not even base64; said below. The cause would quote what may be a secret.

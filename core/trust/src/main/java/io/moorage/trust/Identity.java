@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -24,6 +23,7 @@ import java.util.regex.Pattern;
  * @param certificate issued by the authority
  */
 public record Identity(PrivateKey key, X509Certificate certificate, X509Certificate authority) {
+    private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35"; // RFC 5280, section 4.2.1.1
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
 
@@ -51,6 +51,11 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
     /** Whether clients that know nothing of roles take it for that address. */
     public boolean names(String address) {
         return Certificates.addresses(certificate).contains(address);
+    }
+
+    /** Returns whether the certificate has the authority key identifier, which strict clients require. */
+    public boolean identifiesAuthorityKey() {
+        return certificate.getExtensionValue(AUTHORITY_KEY_IDENTIFIER) != null;
     }
 
     public Instant expires() {
@@ -95,14 +100,11 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
 
     /** In place of what was there; on disk when this returns, and open to its owner alone. */
     public void write(Path file) throws IOException {
-        var fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
-        OwnedFile.create(
-                fresh,
+        OwnedFile.replace(
+                file,
                 Certificates.pem("PRIVATE KEY", key.getEncoded())
                         + Certificates.pem(certificate)
                         + Certificates.pem(authority));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Override

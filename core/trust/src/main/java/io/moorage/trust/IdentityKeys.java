@@ -4,6 +4,8 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -14,56 +16,50 @@ import org.jspecify.annotations.Nullable;
  * the certificate one after the other, by a name that it was given first; the identity before the present one is kept for that.
  */
 public final class IdentityKeys extends X509ExtendedKeyManager {
-    private final Supplier<Identity> source;
-    private volatile @Nullable Identity present;
-    private volatile @Nullable Identity former;
+    private final Supplier<CertifiedKey> source;
+    private long generation;
+    private @Nullable CertifiedKey present;
+    private @Nullable CertifiedKey former;
 
     /** @param source must be fast: it is asked at each handshake */
     public IdentityKeys(Supplier<Identity> source) {
-        this.source = source;
+        this.source = () -> {
+            var identity = source.get();
+            return new CertifiedKey(identity.key(), List.of(identity.certificate(), identity.authority()));
+        };
     }
 
-    private synchronized String alias() {
-        var now = source.get();
-        if (!now.equals(present)) {
+    IdentityKeys(OperatorCertificate certificate) {
+        source = certificate::presented;
+    }
+
+    private synchronized @Nullable CertifiedKey named(@Nullable String alias) {
+        if (Long.toString(generation).equals(alias)) {
+            return present;
+        }
+        return Long.toString(generation - 1).equals(alias) ? former : null;
+    }
+
+    private synchronized @Nullable String aliasFor(@Nullable String... keyTypes) {
+        var current = source.get();
+        if (!current.equals(present)) {
             former = present;
-            present = now;
+            present = current;
+            generation++;
         }
-        return alias(now);
-    }
-
-    private static String alias(Identity identity) {
-        return identity.certificate().getSerialNumber().toString(16);
-    }
-
-    private @Nullable Identity named(@Nullable String alias) {
-        for (var identity : new Identity[] {present, former}) {
-            if (identity != null && alias(identity).equals(alias)) {
-                return identity;
-            }
-        }
-        return null;
-    }
-
-    private @Nullable String aliasFor(@Nullable String... keyTypes) {
-        for (var type : keyTypes) {
-            if ("EC".equals(type)) {
-                return alias();
-            }
-        }
-        return null;
+        return Arrays.asList(keyTypes).contains(current.key().getAlgorithm()) ? Long.toString(generation) : null;
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(@Nullable String alias) {
-        var identity = named(alias);
-        return identity == null ? null : new X509Certificate[] {identity.certificate(), identity.authority()};
+        var certified = named(alias);
+        return certified == null ? null : certified.chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(@Nullable String alias) {
-        var identity = named(alias);
-        return identity == null ? null : identity.key();
+        var certified = named(alias);
+        return certified == null ? null : certified.key();
     }
 
     @Override

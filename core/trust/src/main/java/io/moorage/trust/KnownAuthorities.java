@@ -51,6 +51,6 @@ public final class KnownAuthorities extends CertificateCheck {
                     "The server presented certificate authority %s, which is not trusted. Run 'moor cluster authority' on a master's host to get the correct one."
                             .formatted(Certificates.fingerprint(authority)));
         }
-        new TrustedPeers(authority, Set.of(PeerRole.MASTER), clock).verify(chain);
+        new TrustedPeers(authority, Set.of(PeerRole.MASTER), clock).checkServer(chain);
     }
 }

@@ -5,7 +5,9 @@ public enum PeerRole {
     /** Decides; has the cluster secret, so it makes its certificates itself. */
     MASTER,
     /** Runs tasks; has nothing but its own certificate. */
-    AGENT;
+    AGENT,
+    /** The key of an operator's HTTPS certificate. It identifies a master as a server, and grants nothing as a client. */
+    HTTPS;
 
     String word() {
         return name().toLowerCase(java.util.Locale.ROOT);

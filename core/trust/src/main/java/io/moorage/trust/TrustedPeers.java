@@ -84,6 +84,18 @@ public final class TrustedPeers extends CertificateCheck {
 
     @Override
     void checkServer(X509Certificate... chain) throws CertificateException {
+        if (roles.contains(PeerRole.MASTER)) {
+            // A master with an operator's certificate also sends a cluster certificate for the same key.
+            for (var certificate : chain) {
+                if (Certificates.peer(certificate)
+                                .filter(peer -> peer.role() == PeerRole.HTTPS)
+                                .isPresent()
+                        && certificate.getPublicKey().equals(chain[0].getPublicKey())) {
+                    new TrustedPeers(authority, Set.of(PeerRole.HTTPS), clock).verify(certificate);
+                    return;
+                }
+            }
+        }
         verify(chain);
     }
 }

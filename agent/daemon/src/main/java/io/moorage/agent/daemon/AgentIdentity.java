@@ -40,6 +40,8 @@ final class AgentIdentity {
     private final HttpClient client;
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile Identity present;
+    /** Cleared by any renewal, because an older master would issue another certificate without key identifiers. */
+    private volatile boolean outdated;
 
     /** @throws IOException with a sentence if the file holds none, or one that has expired */
     AgentIdentity(Vertx vertx, Path file, InstantSource clock) throws IOException {
@@ -47,6 +49,7 @@ final class AgentIdentity {
         this.file = file;
         this.clock = clock;
         present = Identity.read(file);
+        outdated = !present.identifiesAuthorityKey();
         if (!clock.instant().isBefore(present.expires())) {
             throw new IOException(
                     "The agent certificate expired at %s because the agent was offline too long to renew it. Rejoin with a new token: 'moor agent join TOKEN'."
@@ -82,7 +85,7 @@ final class AgentIdentity {
 
     /** Asks for the next certificate if it is time to. */
     void renewAt(Address master) {
-        if (present.ages(clock.instant()) && asking.compareAndSet(false, true)) {
+        if ((outdated || present.ages(clock.instant())) && asking.compareAndSet(false, true)) {
             var key = Identity.newKey();
             var body = new JsonObject()
                     .put(
@@ -115,6 +118,7 @@ final class AgentIdentity {
         var next = new Identity(key.getPrivate(), Certificates.parse(certificate), present.authority());
         next.write(file);
         present = next;
+        outdated = false;
         return next;
     }
 }

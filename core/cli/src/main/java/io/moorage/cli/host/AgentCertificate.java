@@ -84,7 +84,9 @@ public final class AgentCertificate {
         try {
             var authority = Authority.of(ClusterSecret.read(secret));
             Instant now = surroundings.clock().instant();
-            var known = read().filter(held -> held.authority().equals(authority.certificate()));
+            var known = read().filter(held -> held.authority()
+                    .getPublicKey()
+                    .equals(authority.certificate().getPublicKey()));
             if (known.filter(held -> held.expires().isAfter(now)).isEmpty()) {
                 var key = Identity.newKey();
                 var peer = known.map(Identity::peer)

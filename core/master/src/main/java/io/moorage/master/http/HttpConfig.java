@@ -20,8 +20,10 @@ import java.util.stream.Collectors;
  * @param insecureListen allows other addresses although nobody is asked who they are; said in a warning at every start
  * @param names what it may be called in a request, besides its address; if empty, anything once it listens beyond loopback
  * @param shown what tools and frameworks are told of it
+ * @param https applies if the master has a cluster secret
  */
-public record HttpConfig(String host, int port, boolean insecureListen, Set<String> names, Shown shown) {
+public record HttpConfig(
+        String host, int port, boolean insecureListen, Set<String> names, Shown shown, HttpsConfig https) {
     /**
      * Names that Mesos' answers have.
      *
@@ -61,19 +63,19 @@ public record HttpConfig(String host, int port, boolean insecureListen, Set<Stri
     }
 
     public static HttpConfig on(String host, int port) {
-        return new HttpConfig(host, port, false, Set.of(), Shown.NOTHING);
+        return new HttpConfig(host, port, false, Set.of(), Shown.NOTHING, HttpsConfig.DEFAULT);
     }
 
     public HttpConfig insecure() {
-        return new HttpConfig(host, port, true, names, shown);
+        return new HttpConfig(host, port, true, names, shown, https);
     }
 
     public HttpConfig called(Set<String> otherNames) {
-        return new HttpConfig(host, port, insecureListen, otherNames, shown);
+        return new HttpConfig(host, port, insecureListen, otherNames, shown, https);
     }
 
     public HttpConfig shownAs(Shown other) {
-        return new HttpConfig(host, port, insecureListen, names, other);
+        return new HttpConfig(host, port, insecureListen, names, other, https);
     }
 
     /** The same, called that in what is shown unless it was given another name. */

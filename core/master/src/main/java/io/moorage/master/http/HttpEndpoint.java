@@ -1,24 +1,18 @@
 package io.moorage.master.http;
 
 import io.moorage.link.LinkProtocol;
-import io.moorage.trust.AnyCertificate;
 import io.moorage.trust.MasterTrust;
 import io.netty.channel.ChannelOption;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.KeyCertOptions;
-import io.vertx.core.net.TrustOptions;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -63,7 +57,7 @@ public final class HttpEndpoint {
                 .setMaxWebSocketMessageSize(LinkProtocol.FRAME_BYTES_MAX)
                 .setRegisterWebSocketWriteHandlers(false);
         if (trust.isPresent()) {
-            secure(options, trust.get());
+            ServerTls.configure(vertx, options, config.https(), trust.get());
         }
         try {
             return new HttpEndpoint(listen(vertx, options, router));
@@ -118,20 +112,6 @@ public final class HttpEndpoint {
         if (connection instanceof ConnectionBase open) {
             open.channel().config().setOption(ChannelOption.MAX_MESSAGES_PER_READ, 1);
         }
-    }
-
-    /** Agents show a certificate, people a token: so one is asked for, and judged by those routes that need it. */
-    private static void secure(HttpServerOptions options, MasterTrust trust) throws IOException {
-        // What Netty finds out about TLS before its first connection takes half a second, which no event loop has.
-        SslContextBuilder.forServer(trust.keys()).build();
-        options.setSsl(true)
-                // One protocol less to be attacked by, and WebSockets need the older one.
-                .setUseAlpn(false)
-                .setKeyCertOptions(KeyCertOptions.wrap(trust.keys()))
-                .setTrustOptions(
-                        TrustOptions.wrap(new AnyCertificate(trust.authority().certificate())))
-                .setClientAuth(ClientAuth.REQUEST)
-                .setEnabledSecureTransportProtocols(Set.of("TLSv1.3"));
     }
 
     public int port() {
