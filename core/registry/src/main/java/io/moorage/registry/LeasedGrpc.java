@@ -51,6 +51,15 @@ public final class LeasedGrpc implements RpcType {
             super(server, leader, follower);
         }
 
+        /**
+         * Resends entries that a follower acknowledged and then lost with its disk. After a rejected heartbeat Ratis
+         * never goes back past acknowledged entries, so an idle cluster would leave that follower empty.
+         */
+        @Override
+        protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+            return Math.min(replyNextIndex, super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex));
+        }
+
         @Override
         public long getHeartbeatWaitTimeMs() {
             int beat = getServer().properties().minRpcTimeoutMs() / BEATS_PER_TIMEOUT;

@@ -13,6 +13,8 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the log's segments before Ratis does. Ratis takes a broken length for a torn last entry and goes on without all that
@@ -23,11 +25,13 @@ import java.util.zip.CRC32C;
  * the entry as protobuf (field 1 term, field 2 index), CRC-32C of both, big endian. Zeros fill an open segment.
  */
 final class LogScan {
+    private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
     private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
     private static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
     private static final String REMEDY =
             "Restore the registry directory from a backup, or empty it on this master if the other masters are healthy.";
+    private static final int SECTOR_BYTES = 512;
     private static final int CRC_BYTES = Integer.BYTES;
     private static final int TERM_TAG = 1 << 3;
     private static final int INDEX_TAG = 2 << 3;
@@ -43,19 +47,21 @@ final class LogScan {
     }
 
     /**
-     * Verifies each segment, and that none is missing.
+     * Verifies each segment, and that none is missing. Removes a torn last entry, which Ratis rejects if zeros follow it.
      *
      * @param snapshotIndex the entries up to this one are in a snapshot and may be missing; -1 without one
      */
     static void verify(Path dir, long snapshotIndex) throws IOException {
         long missing = snapshotIndex + 1;
-        for (var segment : segments(dir)) {
+        var segments = segments(dir);
+        for (var segment : segments) {
             if (segment.start() > missing) {
                 throw new IOException(
                         "A segment is missing in '%s': expected entries %d to %d before '%s'. Nothing was changed. %s"
                                 .formatted(dir, missing, segment.start() - 1, segment.file(), REMEDY));
             }
-            long next = segment.closed() ? verifyClosed(segment) : verifyOpen(segment);
+            long next =
+                    segment.closed() ? verifyClosed(segment) : verifyOpen(segment, segment.equals(segments.getLast()));
             missing = Math.max(missing, next);
         }
     }
@@ -95,9 +101,12 @@ final class LogScan {
         return scan.nextIndex;
     }
 
-    private static long verifyOpen(Segment segment) throws IOException {
+    private static long verifyOpen(Segment segment, boolean last) throws IOException {
         var scan = read(segment);
         scan.verifyOpen();
+        if (last && !scan.isZeroFrom(scan.bytes.position())) {
+            scan.removeTornEntry();
+        }
         return scan.nextIndex;
     }
 
@@ -139,6 +148,39 @@ final class LogScan {
             throw damaged("entry %d at byte %d cannot be read, but a valid entry follows at byte %d"
                     .formatted(nextIndex, bytes.position(), legible.getAsLong()));
         }
+    }
+
+    private void removeTornEntry() throws IOException {
+        int start = bytes.position();
+        if (!isTorn(start)) {
+            throw damaged(
+                    "entry %d at byte %d cannot be read and is not an interrupted write".formatted(nextIndex, start));
+        }
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(start);
+            channel.force(true);
+        }
+        LOG.warn("Removed the incomplete last entry {} at byte {} of '{}'.", nextIndex, start, file);
+    }
+
+    /** Whether the frame lacks its end or a disk sector. A complete frame may have been acknowledged and is never removed. */
+    private boolean isTorn(int start) {
+        var at = bytes.duplicate().position(start);
+        long length = varint(at);
+        int nextSector = (start / SECTOR_BYTES + 1) * SECTOR_BYTES;
+        if (!at.hasRemaining() || isZero(start, nextSector)) {
+            return true;
+        }
+        if (length < 0 || length > RaftSettings.ENTRY_BYTES_MAX) {
+            return false;
+        }
+        int end = at.position() + (int) length + CRC_BYTES;
+        for (int sector = nextSector; sector + SECTOR_BYTES < end; sector += SECTOR_BYTES) {
+            if (isZero(sector, sector + SECTOR_BYTES)) {
+                return isZeroFrom(end);
+            }
+        }
+        return isZeroFrom(end - 1);
     }
 
     private boolean readHeader() {
@@ -217,7 +259,11 @@ final class LogScan {
     }
 
     private boolean isZeroFrom(int position) {
-        for (int i = position; i < bytes.limit(); i++) {
+        return isZero(position, bytes.limit());
+    }
+
+    private boolean isZero(int from, int to) {
+        for (int i = from; i < Math.min(to, bytes.limit()); i++) {
             if (bytes.get(i) != 0) {
                 return false;
             }

@@ -59,6 +59,10 @@ public final class RaftRegistry implements Registry {
     private final AtomicReference<@Nullable Flight> inFlight = new AtomicReference<>();
     private final AtomicLong commands = new AtomicLong();
     private final ClientId clientId = ClientId.randomId();
+
+    /** The first commit index seen from a leader, or -1. It stays fixed so that a busy leader cannot outrun it. */
+    private final AtomicLong catchUpIndex = new AtomicLong(-1);
+
     private volatile boolean failed;
     private volatile @Nullable Running running;
     private volatile @Nullable DirectoryLock lock;
@@ -222,6 +226,23 @@ public final class RaftRegistry implements Registry {
         return Optional.ofNullable(running)
                 .map(now -> now.division().getInfo().getLeaderId())
                 .map(Object::toString);
+    }
+
+    @Override
+    public boolean caughtUp() {
+        var now = running;
+        if (now == null || failed || closing.get()) {
+            return false;
+        }
+        var info = now.division().getInfo();
+        var leader = info.getLeaderId();
+        if (leader != null && catchUpIndex.get() < 0) {
+            now.division().getCommitInfos().stream()
+                    .filter(commit -> commit.getServer().getId().equals(leader.toByteString()))
+                    .forEach(commit -> catchUpIndex.compareAndSet(-1, commit.getCommitIndex()));
+        }
+        long target = catchUpIndex.get();
+        return target >= 0 && info.getLastAppliedIndex() >= target;
     }
 
     @Override

@@ -114,6 +114,46 @@ class LogScanTest {
     }
 
     @Test
+    void shouldRemoveALastEntryThatIsZeroFilledFromAnyByte() throws Exception {
+        int start = open.frames.getLast().start();
+        for (int from = start + 1; from < open.used(); from++) {
+            // given
+            var torn = open.bytes.clone();
+            Arrays.fill(torn, from, open.used(), (byte) 0);
+            write(segment, torn);
+
+            // when
+            LogScan.verify(segment.getParent(), -1);
+
+            // then: a checksum may end in zeros by chance
+            assertThat(segment).hasBinaryContent(Arrays.equals(torn, open.bytes) ? torn : Arrays.copyOf(torn, start));
+        }
+    }
+
+    @Test
+    void shouldRefuseDamageBeforeATornEntryAndChangeNothing() throws Exception {
+        // given
+        open.flip(open.find("command-4"));
+        Arrays.fill(open.bytes, open.used() - 20, open.used(), (byte) 0);
+        open.write();
+
+        // when, then
+        assertThat(refuses()).isTrue();
+        assertThat(segment).hasBinaryContent(open.bytes);
+    }
+
+    @Test
+    void shouldRefuseACompleteLastEntryWithAWrongChecksum() throws Exception {
+        // given
+        open.flip(open.find("command-5"));
+        open.bytes[open.used() - 1] |= 1;
+        open.write();
+
+        // when, then
+        assertThat(refuses()).isTrue();
+    }
+
+    @Test
     void shouldRefuseAClosedSegmentCutAnywhere() throws Exception {
         // given
         var passed = new ArrayList<Integer>();

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three masters in one process, over loopback. */
 class RaftRegistryGroupTest {
@@ -155,6 +157,35 @@ class RaftRegistryGroupTest {
         next.append("after");
         RegistryFolder.await(() -> back.texts().contains("after"));
         assertThat(back.listener.failure()).isEmpty();
+    }
+
+    /** Large commands fill a segment, which is purged, so the follower needs a snapshot. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 500_000})
+    void shouldRefillAWipedFollowerWithoutANewWrite(int commandBytes) throws Exception {
+        // given
+        var group = beginAll();
+        var leader = leader(group);
+        int commands = SNAPSHOT_ENTRIES + 5;
+        for (int i = 0; i < commands; i++) {
+            leader.append("x".repeat(commandBytes));
+        }
+        var follower = without(group, leader).getFirst();
+        var name = members.get(group.indexOf(follower)).name();
+        RegistryFolder.await(() -> follower.image.size() == commands);
+        follower.close();
+        erase(folder.resolve(name));
+
+        // when
+        var back = begin(name);
+        RegistryFolder.await(back.registry::caughtUp);
+
+        // then: it has everything and can form a majority
+        assertThat(back.image.size()).isEqualTo(commands);
+        leader.close();
+        var next = leader(without(without(lives, leader), follower));
+        next.append("after");
+        assertThat(next.image.size()).isEqualTo(commands + 1);
     }
 
     private static void erase(Path dir) throws IOException {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a start makes of files that are not as they should be. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -61,6 +64,31 @@ class RaftRegistryStartTest {
 
             // then
             assertThat(life.texts()).hasSize(10).endsWith("command-8", "after");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "middle", "end"})
+    void shouldStartWithoutALastEntryThatIsPartlyZeros(String lost) throws Exception {
+        // given
+        try (var life = OneLife.leading(RegistryFolder.alone(dir()))) {
+            life.append("before");
+            life.append("x".repeat(3_000));
+        }
+        var segment = new SegmentFile(RegistryFolder.segments(dir()).getLast());
+        switch (lost) {
+            case "start" -> Arrays.fill(segment.bytes, segment.frames.getLast().start(), 1024, (byte) 0);
+            case "middle" -> Arrays.fill(segment.bytes, 1024, 1536, (byte) 0);
+            default -> Arrays.fill(segment.bytes, segment.used() - 20, segment.used(), (byte) 0);
+        }
+        segment.write();
+
+        // when
+        try (var life = OneLife.leading(RegistryFolder.alone(dir()))) {
+            life.append("after");
+
+            // then
+            assertThat(life.texts()).containsExactly("before", "after");
         }
     }
 

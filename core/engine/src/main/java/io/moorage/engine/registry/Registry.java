@@ -54,6 +54,14 @@ public interface Registry extends AutoCloseable {
      */
     Optional<String> leader();
 
+    /**
+     * Whether this member has, since it started, applied all that a leader reported as committed. Always true for a
+     * registry without replicas. May be called from any thread; never blocks.
+     */
+    default boolean caughtUp() {
+        return true;
+    }
+
     /** What the operator sees of the log. May be called from any thread; never blocks. */
     RegistryStatus status();
 
