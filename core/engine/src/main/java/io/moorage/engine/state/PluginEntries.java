@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * a path of new nodes, but plugins put thousands in a turn, so here a turn copies each page that it touches once.
  */
 public final class PluginEntries extends AbstractMap<String, Blob> {
-    public static final PluginEntries EMPTY = new PluginEntries(new Page[] {Page.EMPTY}, 0);
+    public static final PluginEntries EMPTY = new PluginEntries(new Page[] {Page.EMPTY}, 0, 0);
+
+    /** The heap that an entry uses in addition to its key and value. */
+    private static final int ENTRY_OVERHEAD_BYTES = 96;
 
     /** There are as many pages, a power of two, as keep them below this on average. */
     static final int PAGE_ENTRIES = 64;
@@ -29,10 +32,22 @@ public final class PluginEntries extends AbstractMap<String, Blob> {
     final Page[] pages;
 
     private final int size;
+    private final long bytes;
 
-    PluginEntries(Page[] pages, int size) {
+    PluginEntries(Page[] pages, int size, long bytes) {
         this.pages = pages;
         this.size = size;
+        this.bytes = bytes;
+    }
+
+    /** The approximate heap size of all entries. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** The approximate heap size of one entry; 0 without a value. */
+    public static long bytes(String key, @Nullable Blob value) {
+        return value == null ? 0 : (long) ENTRY_OVERHEAD_BYTES + key.length() + value.length();
     }
 
     PluginEntries with(PluginEntriesChanged change) {

@@ -5,6 +5,7 @@ import io.moorage.engine.state.PluginEntries.Page;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link PluginEntries} under change, for one applier at a time: each page that is touched is copied once. */
 final class PluginEntriesDraft {
@@ -12,16 +13,19 @@ final class PluginEntriesDraft {
     private final Map<Integer, OpenPage> open = new HashMap<>();
     private Page[] pages;
     private int size;
+    private long bytes;
 
     PluginEntriesDraft(PluginEntries before) {
         this.before = before;
         pages = before.pages;
         size = before.size();
+        bytes = before.bytes();
     }
 
     void put(String key, Blob value) {
-        if (open(PluginEntries.pageOf(key, pages.length)).put(key, value)
-                && ++size > pages.length * PluginEntries.PAGE_ENTRIES) {
+        var replaced = open(PluginEntries.pageOf(key, pages.length)).put(key, value);
+        bytes += PluginEntries.bytes(key, value) - PluginEntries.bytes(key, replaced);
+        if (replaced == null && ++size > pages.length * PluginEntries.PAGE_ENTRIES) {
             spreadOver(pages.length * 2);
         }
     }
@@ -29,7 +33,9 @@ final class PluginEntriesDraft {
     void delete(String key) {
         int number = PluginEntries.pageOf(key, pages.length);
         boolean there = open.containsKey(number) || pages[number].containsKey(key);
-        if (there && open(number).delete(key)) {
+        var deleted = there ? open(number).delete(key) : null;
+        if (deleted != null) {
+            bytes -= PluginEntries.bytes(key, deleted);
             size--;
         }
     }
@@ -63,7 +69,7 @@ final class PluginEntriesDraft {
         if (size < pages.length * PluginEntries.PAGE_ENTRIES / 8 && pages.length > 1) {
             spreadOver(Math.max(1, Integer.highestOneBit(size * 2 / PluginEntries.PAGE_ENTRIES)));
         }
-        return open.isEmpty() ? before : new PluginEntries(build(pages.length), size);
+        return open.isEmpty() ? before : new PluginEntries(build(pages.length), size, bytes);
     }
 
     /** Copied, with some room. */
@@ -81,12 +87,14 @@ final class PluginEntriesDraft {
             values = Arrays.copyOf(page.values, room);
         }
 
-        /** False if the key was there. */
-        boolean put(String key, Blob value) {
+        /** Returns the previous value. */
+        @Nullable
+        Blob put(String key, Blob value) {
             int at = PluginEntries.find(hashes, keys, size, key);
             if (at >= 0) {
+                var replaced = values[at];
                 values[at] = value;
-                return false;
+                return replaced;
             }
             if (size == keys.length) {
                 hashes = Arrays.copyOf(hashes, size * 2);
@@ -101,21 +109,23 @@ final class PluginEntriesDraft {
             keys[place] = key;
             values[place] = value;
             size++;
-            return true;
+            return null;
         }
 
-        boolean delete(String key) {
+        @Nullable
+        Blob delete(String key) {
             int at = PluginEntries.find(hashes, keys, size, key);
             if (at < 0) {
-                return false;
+                return null;
             }
+            var deleted = values[at];
             size--;
             System.arraycopy(hashes, at + 1, hashes, at, size - at);
             System.arraycopy(keys, at + 1, keys, at, size - at);
             System.arraycopy(values, at + 1, values, at, size - at);
             Arrays.fill(keys, size, size + 1, null);
             Arrays.fill(values, size, size + 1, null);
-            return true;
+            return deleted;
         }
     }
 }

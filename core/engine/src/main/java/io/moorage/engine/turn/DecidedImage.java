@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The committed image: what the registry's commands add up to, by the same appliers that the loop uses. The registry writes
@@ -57,12 +58,14 @@ public final class DecidedImage implements CommittedImage {
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-        out.write(CommandFraming.join(List.of(codec.encode(changesOf(decided)))));
+        CommandFraming.write(SnapshotChunks.split(changesOf(decided)), codec::encode, out);
     }
 
     @Override
     public void readFrom(InputStream in) throws IOException {
-        decided = replay(Decided.EMPTY, in.readAllBytes());
+        var image = new AtomicReference<>(Decided.EMPTY);
+        CommandFraming.read(in, turn -> image.set(codec.replay(image.get(), turn)));
+        decided = image.get();
     }
 
     @Override
