@@ -115,7 +115,25 @@ final class PluginVerb extends AskingVerb {
                     plugin.path("reason").asText(""));
         }
         say((Object) table);
+        listStops(plugins);
         return ExitCode.OK;
+    }
+
+    private void listStops(List<JsonNode> plugins) {
+        if (plugins.stream().allMatch(plugin -> plugin.path("stops").isEmpty())) {
+            return;
+        }
+        var table = new Table("STOPPED AT", "PLUGIN", "REASON");
+        for (JsonNode plugin : plugins) {
+            for (JsonNode stop : plugin.path("stops")) {
+                table.row(
+                        stop.path("at").asText(),
+                        name(plugin),
+                        stop.path("reason").asText());
+            }
+        }
+        say("");
+        say((Object) table);
     }
 
     /** A zip that cannot be read has no id, and is known by its file. */

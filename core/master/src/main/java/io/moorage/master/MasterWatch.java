@@ -40,7 +40,7 @@ final class MasterWatch {
     /** At each {@link #INTERVAL}, from one thread. */
     void look() {
         var now = otherLeader();
-        if (!now.equals(leader)) {
+        if (!now.equals(leader) && registry.caughtUp()) {
             now.ifPresent(other -> LOG.info("Master {} is the leader; this master is on standby.", other));
             leader = now;
         }

@@ -211,6 +211,10 @@ class PluginZipTest {
             hold.countDown();
             assertThat(slow.awaitStart().incarnation().startNumber()).isEqualTo(2);
             Eventually.so("it answers again", () -> master.get("/slow").statusCode() == 200);
+            var plugin = master.plugin("slow");
+            assertThat(plugin.getString("reason")).contains("Last stopped at", "has not returned within");
+            assertThat(plugin.getJsonArray("stops").getJsonObject(0).getString("reason"))
+                    .contains("has not returned within");
         }
     }
 }

@@ -20,6 +20,7 @@ final class StalledRegistry implements Registry {
     private long index;
     private boolean stalled;
     private Optional<Runnable> held = Optional.empty();
+    volatile Runnable onClose = () -> {};
 
     @Override
     public synchronized void start(CommittedImage committed, RegistryListener hears) {
@@ -84,5 +85,7 @@ final class StalledRegistry implements Registry {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        onClose.run();
+    }
 }

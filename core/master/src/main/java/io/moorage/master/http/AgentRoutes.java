@@ -163,7 +163,12 @@ final class AgentRoutes {
     }
 
     private void one(RoutingContext context) {
-        var state = visible.to(context).state();
+        var published = visible.to(context);
+        if (!published.leads()) {
+            Answers.later(context, "This master is not the leader.");
+            return;
+        }
+        var state = published.state();
         state.decided()
                 .agent(id(context))
                 .ifPresentOrElse(

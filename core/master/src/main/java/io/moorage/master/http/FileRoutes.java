@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.moorage.master.agents.AgentFiles;
@@ -142,8 +143,14 @@ final class FileRoutes {
                             .formatted(frameworkId.value()));
             return Optional.empty();
         }
-        var agentId = agentOf(context, frameworkId, taskId);
-        if (agentId.isEmpty()) {
+        var published = loop.published();
+        var agentId = agentOf(context, published.state(), frameworkId, taskId);
+        if (agentId.isEmpty() && !published.knowsAllTasks()) {
+            Answers.later(
+                    context,
+                    "Cannot locate task '%s' yet: the master is starting or stopping, or agents are still reconnecting."
+                            .formatted(taskId.value()));
+        } else if (agentId.isEmpty()) {
             Answers.refuse(
                     context,
                     404,
@@ -153,8 +160,8 @@ final class FileRoutes {
         return agentId.map(agent -> new Place(agent, frameworkId, taskId, path));
     }
 
-    private Optional<AgentId> agentOf(RoutingContext context, FrameworkId frameworkId, TaskId taskId) {
-        var state = loop.published().state();
+    private Optional<AgentId> agentOf(
+            RoutingContext context, ClusterState state, FrameworkId frameworkId, TaskId taskId) {
         var named = context.request().getParam("agent");
         if (named != null) {
             return state.decided().agent(new AgentId(named)).map(AdmittedAgent::id);

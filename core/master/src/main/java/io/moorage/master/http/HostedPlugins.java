@@ -85,7 +85,15 @@ final class HostedPlugins {
                 .put("paths", new JsonArray(plugin.paths()))
                 .put("framework", plugin.frameworkName())
                 .put("errors", plugin.errors())
-                .put("mailbox", plugin.mailbox());
+                .put("mailbox", plugin.mailbox())
+                .put(
+                        "stops",
+                        new JsonArray(
+                                plugin.stops().stream().map(HostedPlugins::json).toList()));
+    }
+
+    private static JsonObject json(PluginStatus.Stop stop) {
+        return new JsonObject().put("at", stop.at().toString()).put("reason", stop.reason());
     }
 
     private void install(RoutingContext context) {

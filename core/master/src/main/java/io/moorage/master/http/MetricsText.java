@@ -39,6 +39,8 @@ final class MetricsText {
         metrics.grid(grid);
         metrics.gauge("moorage_event_streams", "Connected event stream clients.", events.followers());
         metrics.gauge("moorage_plugin_requests", "HTTP requests waiting for a plugin response.", responses.count());
+        metrics.gauge("moorage_state_bytes", "Stored state of all plugins.", plugins.stateBytes());
+        metrics.gauge("moorage_state_limit_bytes", "State size at which growth is rejected.", plugins.stateBytesMax());
         metrics.process();
         return metrics.text.toString();
     }
@@ -194,6 +196,9 @@ final class MetricsText {
     }
 
     private void process() {
+        var runtime = Runtime.getRuntime();
+        gauge("moorage_heap_used_bytes", "Used heap, including garbage.", runtime.totalMemory() - runtime.freeMemory());
+        gauge("moorage_heap_max_bytes", "Maximum heap.", runtime.maxMemory());
         var cpu = ProcessHandle.current().info().totalCpuDuration();
         cpu.ifPresent(used -> counter("process_cpu_seconds_total", "CPU time used.", used.toNanos() / 1e9));
         long rss = residentBytes();

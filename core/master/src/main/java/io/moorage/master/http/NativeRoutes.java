@@ -133,10 +133,20 @@ public final class NativeRoutes {
         router.get(ROOT + "/tasks/:frameworkId/:taskId/files").handler(files::list);
         router.get(ROOT + "/tasks/:frameworkId/:taskId/file").handler(files::read);
         router.errorHandler(400, context -> fail(context, 400, "The request is malformed."));
-        router.errorHandler(404, context -> fail(context, 404, "Path not found."));
+        router.errorHandler(404, this::notFound);
         router.errorHandler(405, context -> fail(context, 405, "Method not allowed for this path."));
         router.errorHandler(500, this::broken);
         return router;
+    }
+
+    /** Clients take 404 to mean that an app was deleted, so it is sent only when all plugins' paths are known. */
+    private void notFound(RoutingContext context) {
+        if (parts.plugins().isUnclaimed(String.valueOf(context.request().path()))) {
+            fail(context, 404, "Path not found.");
+        } else {
+            context.response().putHeader("retry-after", "1");
+            fail(context, 503, "This master is starting, stopping or not the leader. Retry shortly.");
+        }
     }
 
     /** Whoever handles errors answers before it returns, or Vert.x does. */

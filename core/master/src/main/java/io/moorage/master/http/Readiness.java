@@ -38,7 +38,7 @@ public final class Readiness {
     /** Empty when ready. May be called from any thread. */
     public List<String> missing() {
         if (leader().isPresent()) {
-            return List.of();
+            return loop.registryCaughtUp() ? List.of() : List.of("the registry is catching up with the leader");
         }
         var missing = new ArrayList<String>();
         if (!loop.published().leads()) {

@@ -338,6 +338,11 @@ public final class MasterLoop implements AutoCloseable {
     }
 
     /** Ends the leadership and the thread; waits for it unless it is the caller. */
+    /** Whether this master's registry has caught up with a leader. May be called from any thread. */
+    public boolean registryCaughtUp() {
+        return registry.caughtUp();
+    }
+
     @Override
     public void close() {
         mailbox.insist(Lane.LIVENESS, new LoopMessage.Close());

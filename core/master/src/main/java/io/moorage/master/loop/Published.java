@@ -1,6 +1,7 @@
 package io.moorage.master.loop;
 
 import io.moorage.api.Epoch;
+import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.moorage.engine.state.SightApplier;
@@ -28,5 +29,13 @@ public record Published(Optional<Epoch> epoch, long sequence, ClusterState state
     /** What somebody may see of it; itself if that is all. */
     public Published seenBy(Sight other) {
         return other == Sight.ALL ? this : new Published(epoch, sequence, SightApplier.apply(state, other), other);
+    }
+
+    /** Whether this master leads and every admitted agent has reported its tasks since the election. */
+    public boolean knowsAllTasks() {
+        return leads()
+                && state().decided().agents().values().stream()
+                        .filter(agent -> agent.standing() == AdmittedAgent.Standing.ADMITTED)
+                        .allMatch(agent -> state().live().agent(agent).isPresent());
     }
 }

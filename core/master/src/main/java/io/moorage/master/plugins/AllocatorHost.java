@@ -56,7 +56,7 @@ public final class AllocatorHost implements AutoCloseable {
     private final AllocatorZip zip;
     private final UnpackedZips unpacked;
     private final MasterLoop loop;
-    private final CallbackGuard guard = new CallbackGuard();
+    private final CallbackGuard guard = new CallbackGuard(System::nanoTime);
     /** Snapshots first: offers wait for them. */
     private final BlockingDeque<Work> work = new LinkedBlockingDeque<>(1 + QUESTIONS_MAX);
 
@@ -272,7 +272,8 @@ public final class AllocatorHost implements AutoCloseable {
                 List.of(),
                 "",
                 now.failures(),
-                work.size());
+                work.size(),
+                List.of());
     }
 
     /** Code that does not return keeps its thread and classes until it does. */

@@ -1,13 +1,21 @@
 package io.moorage.master.plugins;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a plugin's code on the plugin's thread, and knows for how long it has not returned. */
 final class CallbackGuard {
+    private final LongSupplier deadlineClock;
     private @Nullable Thread inside;
     private long since;
+    private long sinceOnDeadlineClock;
     private boolean late;
+
+    /** Creates a guard whose calls become late by the given clock, in nanoseconds. */
+    CallbackGuard(LongSupplier deadlineClock) {
+        this.deadlineClock = deadlineClock;
+    }
 
     /** Code of a plugin: it may throw anything. */
     interface Callback<T> {
@@ -17,6 +25,7 @@ final class CallbackGuard {
     <T> T call(Callback<T> callback) throws Exception {
         synchronized (this) {
             since = System.nanoTime();
+            sinceOnDeadlineClock = deadlineClock.getAsLong();
             inside = Thread.currentThread();
         }
         try {
@@ -38,7 +47,7 @@ final class CallbackGuard {
 
     /** True once for each call that has lasted longer. */
     synchronized boolean becameLate(Duration timeout) {
-        if (late || !lasts(timeout)) {
+        if (late || !lasts(timeout) || deadlineClock.getAsLong() - sinceOnDeadlineClock < timeout.toNanos()) {
             return false;
         }
         late = true;

@@ -27,8 +27,8 @@ final class ChildProcess {
     /** One that ran this long is started again as if it were the first time. */
     static final Duration STEADY = Duration.ofMinutes(1);
 
-    /** Of the Java heap; more by {@link #FLAGS_VARIABLE}. */
-    static final String HEAP_FLAG = "-Xmx256m";
+    /** The master's own maximum heap, so that the plugin can load any state that the master accepted. */
+    static final String HEAP_FLAG = "-Xmx" + Runtime.getRuntime().maxMemory() / (1024 * 1024) + "m";
 
     /** Flags of the JVM, after ours. */
     static final String FLAGS_VARIABLE = "MOOR_PLUGIN_JAVA_OPTS";
@@ -121,8 +121,8 @@ final class ChildProcess {
     private List<String> command() {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(
-                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", HEAP_FLAG, "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(List.of(
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms16m", HEAP_FLAG, "-XX:+ExitOnOutOfMemoryError"));
         var more = System.getenv(FLAGS_VARIABLE);
         if (more != null && !more.isBlank()) {
             command.addAll(List.of(more.strip().split("\\s+")));

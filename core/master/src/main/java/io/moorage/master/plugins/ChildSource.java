@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,10 +71,12 @@ final class ChildSource implements PluginSource {
 
     @Override
     public String place() {
-        var running = child();
-        return running == null
-                ? "process"
-                : running.pid().map("process %d"::formatted).orElse("process");
+        return childPid().map("process %d"::formatted).orElse("process");
+    }
+
+    @Override
+    public Optional<Long> childPid() {
+        return Optional.ofNullable(child()).flatMap(ChildProcess::pid);
     }
 
     private synchronized @Nullable ChildProcess child() {

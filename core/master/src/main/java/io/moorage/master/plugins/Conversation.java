@@ -72,6 +72,13 @@ final class Conversation {
         return true;
     }
 
+    /** Responds with 507 and returns true if the request may add to a full state. */
+    boolean rejectIfFull(SchedulerEvent.Requested requested) {
+        var rejection = host.stateLimit().rejection(requested.request(), host.stateBytes());
+        rejection.ifPresent(message -> requests.fail(requested.requestId(), 507, message));
+        return rejection.isPresent();
+    }
+
     void forget(RequestId requestId) {
         requests.forget(requestId);
     }

@@ -54,6 +54,13 @@ public final class HostLinks {
         this.logDir = logDir;
     }
 
+    /** Whether the plugin's current call still has time left on its {@link PluginClock}. */
+    boolean withinDeadline(PluginId id) {
+        return plugins.plugin(id)
+                .filter(plugin -> plugin.state() != PluginState.UNRESPONSIVE)
+                .isPresent();
+    }
+
     /** Whether a host that dials now is served; otherwise it gets 503 and comes again. */
     public boolean open() {
         return plugins.led().leads() && sessions.size() < SESSIONS_MAX;

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,10 +37,12 @@ final class HostSession {
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private volatile CompletableFuture<Buffer> answer = new CompletableFuture<>();
     private volatile boolean asked;
+    private volatile BooleanSupplier withinDeadline = () -> false;
 
     // The event loop's own.
     private final long openedAt = System.nanoTime();
     private long heardAt = openedAt;
+    private long checkedAt = openedAt;
     private boolean introduced;
     private String closeReason = "";
 
@@ -77,6 +80,11 @@ final class HostSession {
     }
 
     private void keepAlive() {
+        long now = System.nanoTime();
+        // The host is not to blame for time in which this process was paused.
+        long paused = Math.max(0, now - checkedAt - links.times().pingInterval().toNanos());
+        heardAt = Math.min(now, heardAt + paused);
+        checkedAt = now;
         if (System.nanoTime() - heardAt > links.times().silenceMax().toNanos()) {
             violate("The plugin process at %s has not responded for %s."
                     .formatted(peer, links.times().silenceMax()));
@@ -117,6 +125,7 @@ final class HostSession {
                 violate("A scheduler host must identify itself first.");
                 return;
             }
+            withinDeadline = () -> links.withinDeadline(hello.id());
             links.hello(this, hello)
                     .ifPresentOrElse(this::refuse, () -> write(new ToHost.Welcome(links.masterVersion())));
         } catch (CodecException e) {
@@ -203,6 +212,9 @@ final class HostSession {
             throw new RemoteFailureException(String.valueOf(
                     e.getCause() == null ? e.getMessage() : e.getCause().getMessage()));
         } catch (TimeoutException e) {
+            if (open() && withinDeadline.getAsBoolean()) {
+                return await(future);
+            }
             throw broken("The call to the plugin timed out after %s."
                     .formatted(links.times().callMax()));
         } catch (InterruptedException e) {

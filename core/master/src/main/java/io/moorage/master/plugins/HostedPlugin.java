@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +35,11 @@ final class HostedPlugin {
     private final Conversation conversation;
     private final IncarnationStage stage = new IncarnationStage();
     private final RestartBackoff backoff = new RestartBackoff();
+    private final StopHistory stops = new StopHistory();
     private final Succession runners;
     private Optional<Command> pin = Optional.empty();
     private boolean open;
+    private boolean everOpened;
     private boolean reopening;
     private boolean waiting;
     private boolean failed;
@@ -134,6 +137,7 @@ final class HostedPlugin {
                 takeOver(runner);
             }
             open = true;
+            everOpened = true;
             reopening = false;
             failed = false;
             beginIfIdle();
@@ -144,6 +148,7 @@ final class HostedPlugin {
 
     private void takeOver(PluginRunner runner) {
         stop("The plugin is being replaced.");
+        stops.markExpected();
         endCreation();
         runners.takeOver(runner, open && !failed && !runners.present().late());
         waiting = false;
@@ -280,6 +285,10 @@ final class HostedPlugin {
 
     /** The leadership is over: the scheduler is thrown away. */
     synchronized void end() {
+        if (stage.runs()) {
+            stops.add(host.clock().instant(), "This master lost its leadership.");
+            stops.markExpected();
+        }
         stage.over();
         subscribed = Optional.empty();
         ended = false;
@@ -301,6 +310,7 @@ final class HostedPlugin {
             if (event instanceof SchedulerEvent.Error error) {
                 ended = true;
                 reason = error.message();
+                stops.add(host.clock().instant(), reason);
             }
         }
         enqueue(incarnation, event);
@@ -354,6 +364,10 @@ final class HostedPlugin {
             var timeout = host.callbackTimeout();
             var sentence = "A callback has not returned within %s.".formatted(timeout);
             var next = runners.next();
+            runners.present().advanceClock();
+            if (next != null) {
+                next.advanceClock();
+            }
             if (next != null && next.becameLate(timeout)) {
                 next.close();
                 notOpened(next, sentence);
@@ -414,6 +428,7 @@ final class HostedPlugin {
         }
         LOG.warn("Stopped plugin '{}': {}", id.value(), why);
         reason = why;
+        stops.add(host.clock().instant(), why);
         runners.present().forgetEvents();
         conversation.breakOff("Plugin '%s' was stopped: %s".formatted(id.value(), why));
         if (stage.stop()) {
@@ -447,6 +462,13 @@ final class HostedPlugin {
             case IDLE ->
                 reopening || waiting ? PluginState.RESTARTING : open ? PluginState.STANDBY : PluginState.LOADING;
         };
+    }
+
+    /** Whether the plugin is still expected to claim its paths. */
+    synchronized boolean pathsPending() {
+        return !everOpened
+                && !failed
+                && (source().bundled() || !runners.present().late());
     }
 
     /** Why it cannot run; empty if it may. */
@@ -498,11 +520,15 @@ final class HostedPlugin {
                 present.source().sha256(),
                 present.source().place(),
                 state(),
-                reason.isEmpty() ? remark : reason,
+                Stream.of(reason, remark)
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElseGet(stops::summary),
                 told.map(SchedulerDescription::pathPrefixes).orElse(List.of()),
                 told.map(description -> description.framework().name()).orElse(""),
                 errors,
-                present.waiting());
+                present.waiting(),
+                stops.newestFirst());
     }
 
     void close() {

@@ -5,10 +5,12 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
 import io.moorage.engine.state.Decided;
+import io.moorage.engine.state.PluginEntries;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,7 +24,7 @@ final class LedPlugins {
     private volatile Decided seen = Decided.EMPTY;
     private volatile Map<PluginId, WantedPlugin> settled = Map.of();
 
-    /** What a leadership began with. */
+    /** A leadership and its last known state. */
     private record Leading(Epoch epoch, Decided decided) {}
 
     LedPlugins(MasterLoop loop) {
@@ -34,6 +36,7 @@ final class LedPlugins {
     }
 
     void ended() {
+        seen = Decided.EMPTY;
         leading = new Leading(NO_EPOCH, Decided.EMPTY);
     }
 
@@ -52,7 +55,28 @@ final class LedPlugins {
 
     /** What is released of the plugin's; empty while this master does not lead. */
     Optional<Map<String, Blob>> committed(PluginId id) {
-        return leads() ? Optional.of(decided().plugin(id).entries()) : Optional.empty();
+        return leads() ? Optional.of(entries(id)) : Optional.empty();
+    }
+
+    PluginEntries entries(PluginId id) {
+        return decided().plugin(id).entries();
+    }
+
+    long stateBytes() {
+        long bytes = 0;
+        for (var plugin : decided().plugins().values()) {
+            bytes += plugin.entries().bytes();
+        }
+        return bytes;
+    }
+
+    /** The plugins that have a framework but no installed zip: bundled ones, and those in an operator's process. */
+    List<PluginId> subscribedWithoutZip() {
+        return decided().frameworks().values().stream()
+                .filter(framework -> framework.tornDownAt().isEmpty())
+                .flatMap(framework -> framework.plugin().stream())
+                .filter(id -> wanted(id).isEmpty())
+                .toList();
     }
 
     /** Whether an operator wants it in a process of its own. */
@@ -83,13 +107,18 @@ final class LedPlugins {
     /** On the loop, after each turn: whether operators want something else than after the last. */
     boolean changed(Published published) {
         var decided = published.state().decided();
+        var now = leading;
+        if (published.epoch().equals(Optional.of(now.epoch()))) {
+            // Otherwise the state at the election would stay on the heap, including everything deleted since.
+            leading = new Leading(now.epoch(), decided);
+        }
         if (decided.plugins() == seen.plugins()) {
             return false;
         }
         seen = decided;
-        var now = wanted();
-        boolean changed = !now.equals(settled);
-        settled = now;
+        var wanted = wanted();
+        boolean changed = !wanted.equals(settled);
+        settled = wanted;
         return changed;
     }
 

@@ -23,7 +23,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -34,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 
 /** All plugins of this master. Loading runs in their own threads; a plugin that breaks is listed with the reason. */
 public final class PluginHost implements AutoCloseable {
-    private static final long WATCH_MILLIS = 200;
+    static final long WATCH_MILLIS = 200;
+
+    /** How long a new leader expects plugins in operators' processes to reconnect. */
+    private static final Duration RECONNECT_WINDOW = Duration.ofSeconds(30);
 
     private final PluginHostConfig config;
     private final MasterLoop loop;
@@ -48,6 +53,10 @@ public final class PluginHost implements AutoCloseable {
     private final PluginActions actions;
     private final PluginPaths paths = new PluginPaths();
     private final LedPlugins led;
+    private final StateLimit stateLimit = StateLimit.ofThisProcess();
+    private final Set<PluginId> expected = ConcurrentHashMap.newKeySet();
+    private volatile Instant electedAt = Instant.EPOCH;
+    private volatile boolean closed;
     private volatile @Nullable HostLinks hosts;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
     private volatile Supplier<Map<String, String>> address = Map::of;
@@ -111,6 +120,7 @@ public final class PluginHost implements AutoCloseable {
 
     /** Hosts it no more. */
     void drop(PluginId id) {
+        expected.remove(id);
         var plugin = byId.remove(id.value());
         if (plugin != null) {
             plugin.close();
@@ -158,7 +168,10 @@ public final class PluginHost implements AutoCloseable {
 
     /** A leadership began, with this decided. */
     public void began(Epoch begun, Decided decided) {
+        electedAt = clock.instant();
         led.began(begun, decided);
+        expected.clear();
+        expected.addAll(led.subscribedWithoutZip());
         byId.values().forEach(HostedPlugin::beginIfIdle);
         wanted.began();
     }
@@ -217,6 +230,27 @@ public final class PluginHost implements AutoCloseable {
     /** The plugin whose prefix matches, the longest first; one that is named there, if its work is to be explained. */
     public Optional<Answerer> answerer(String path) {
         return explaining(path).or(() -> paths.plugin(path)).map(PluginAnswers::new);
+    }
+
+    /** Whether it is certain that no plugin serves the path. False while plugins are loading or shutting down. */
+    public boolean isUnclaimed(String path) {
+        boolean loaded = led.leads()
+                && wanted.settled()
+                && byId.values().stream().noneMatch(HostedPlugin::pathsPending)
+                && (clock.instant().isAfter(electedAt.plus(RECONNECT_WINDOW))
+                        || expected.stream().allMatch(this::has));
+        // In this order: paths are claimed before loading ends, and released after closing begins.
+        return loaded && answerer(path).isEmpty() && !closed;
+    }
+
+    /** The approximate size of the stored state of all plugins; 0 on a standby. */
+    public long stateBytes() {
+        return led.stateBytes();
+    }
+
+    /** The state size at which requests that may add to it are rejected. */
+    public long stateBytesMax() {
+        return stateLimit.maxBytes();
     }
 
     private Optional<HostedPlugin> explaining(String path) {
@@ -305,6 +339,10 @@ public final class PluginHost implements AutoCloseable {
         return plugin(id).flatMap(HostedPlugin::failure);
     }
 
+    StateLimit stateLimit() {
+        return stateLimit;
+    }
+
     PluginPaths paths() {
         return paths;
     }
@@ -365,6 +403,7 @@ public final class PluginHost implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         wanted.close();
         timers.shutdownNow();
         byId.values().forEach(HostedPlugin::close);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,9 @@ final class PluginRunner {
     private final PluginHost host;
     private final Thread thread;
     private final PluginWork work;
-    private final CallbackGuard guard = new CallbackGuard();
+    private final ActivitySampler sampler;
+    private final PluginClock clock = new PluginClock();
+    private final CallbackGuard guard = new CallbackGuard(clock::nanos);
 
     /** What the scheduler looks at; whoever takes it out answers for it. */
     private final AtomicReference<PluginWork.@Nullable Deliver> underWay = new AtomicReference<>();
@@ -55,9 +58,10 @@ final class PluginRunner {
         this.owner = owner;
         this.host = host;
         this.version = source.version();
-        this.work = new PluginWork(host.callbackTimeout(), System::nanoTime);
+        this.work = new PluginWork(host.callbackTimeout(), clock::nanos);
         this.thread = new Thread(this::run, "plugin-" + source.id().value());
         thread.setDaemon(true);
+        this.sampler = new ActivitySampler(thread);
     }
 
     void start() {
@@ -164,13 +168,17 @@ final class PluginRunner {
             return;
         }
         SchedulerEvent event = deliver.event();
+        if (event instanceof SchedulerEvent.Requested requested
+                && owner.conversation().rejectIfFull(requested)) {
+            return;
+        }
         Batch batch;
         owner.conversation().tells(event);
         underWay.set(deliver);
         try {
             var delivery = new Delivery(host.clock().instant(), host.entropy(), event);
             batch = Objects.requireNonNull(guard.call(() -> target.on(delivery)), "on() returned null");
-            var problem = GatheredBatch.problem(batch);
+            var problem = problem(batch);
             if (problem.isPresent()) {
                 throw new PluginRefusedException(problem.get());
             }
@@ -191,6 +199,14 @@ final class PluginRunner {
             submit(deliver.incarnation());
         }
         gathered.add(paced);
+    }
+
+    private Optional<String> problem(Batch batch) {
+        var problem = GatheredBatch.problem(batch);
+        // The bundled frameworks bound what they store for accepted work.
+        return problem.isPresent() || source.bundled()
+                ? problem
+                : host.stateLimit().rejection(batch, host.led().entries(source.id()), host.stateBytes());
     }
 
     private void release() {
@@ -258,6 +274,15 @@ final class PluginRunner {
     /** Whether its code has not returned in time, and has not returned since. */
     boolean late() {
         return guard.late();
+    }
+
+    /** Advances the clock of the plugin's deadlines, unless the plugin is idle. Called by the watchdog only. */
+    void advanceClock() {
+        if (guard.lasts(Duration.ZERO) || work.size() > 0) {
+            clock.advance(
+                    sampler.sample(source.childPid()),
+                    host.led().entries(source.id()).bytes());
+        }
     }
 
     /** True once for each call that takes longer; its stack is logged. */

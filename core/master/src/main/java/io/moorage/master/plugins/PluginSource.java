@@ -2,6 +2,7 @@ package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.SchedulerFactory;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Where a plugin's code comes from. */
@@ -35,6 +36,11 @@ interface PluginSource {
     /** Where its code runs: {@code master}, or a process of its own. */
     default String place() {
         return MASTER;
+    }
+
+    /** The process that this master started for the plugin, if any. */
+    default Optional<Long> childPid() {
+        return Optional.empty();
     }
 
     default boolean outOfProcess() {

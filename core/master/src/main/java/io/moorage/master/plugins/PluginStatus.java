@@ -3,6 +3,7 @@ package io.moorage.master.plugins;
 import io.moorage.api.PluginId;
 import io.moorage.engine.state.WantedPlugin;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -16,6 +17,7 @@ import java.util.List;
  * @param reason why it does not run, or what it threw last; may be empty
  * @param errors how many callbacks threw
  * @param mailbox how many events wait
+ * @param stops the most recent stops on this master, newest first
  */
 public record PluginStatus(
         String id,
@@ -29,7 +31,11 @@ public record PluginStatus(
         List<String> paths,
         String frameworkName,
         long errors,
-        int mailbox) {
+        int mailbox,
+        List<Stop> stops) {
+    /** A stop of the plugin's scheduler. */
+    public record Stop(Instant at, String reason) {}
+
     public boolean outOfProcess() {
         return !place.equals(PluginSource.MASTER);
     }
@@ -48,7 +54,8 @@ public record PluginStatus(
                 List.of(),
                 "",
                 0,
-                0);
+                0,
+                List.of());
     }
 
     /** Of a zip that tells no id. */
@@ -65,6 +72,7 @@ public record PluginStatus(
                 List.of(),
                 "",
                 0,
-                0);
+                0,
+                List.of());
     }
 }
