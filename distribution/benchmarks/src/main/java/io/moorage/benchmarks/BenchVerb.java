@@ -106,6 +106,43 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(description = "Measure restart time and heap with many stored apps and jobs, and with a tenth of them.")
+    int restart(
+            @Option(
+                            names = "--apps",
+                            paramLabel = "N",
+                            defaultValue = "10000",
+                            description = "number of apps (default: 10000)")
+                    int apps,
+            @Option(
+                            names = "--versions",
+                            paramLabel = "N",
+                            defaultValue = "10",
+                            description = "versions per app (default: 10)")
+                    int versions,
+            @Option(
+                            names = "--jobs",
+                            paramLabel = "N",
+                            defaultValue = "100000",
+                            description = "number of jobs (default: 100000)")
+                    int jobs,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
+            throws IOException, InterruptedException {
+        if (Stream.of(apps, versions, jobs).anyMatch(number -> number < 1)) {
+            throw new ParameterException(
+                    spec.commandLine(), "All numeric options of 'moor bench restart' must be at least 1.");
+        }
+        var report = new Report(surroundings, "restart");
+        report.put("apps", apps);
+        report.put("versions", versions);
+        report.put("jobs", jobs);
+        try (var cluster = BenchCluster.in(data, surroundings)) {
+            new RestartBenchmark(cluster, report).measure(apps, versions, jobs);
+        }
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Measure the steady-state memory and CPU overhead of running tasks.")
     int steady(
             @Option(
