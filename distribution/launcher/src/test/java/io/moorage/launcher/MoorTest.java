@@ -33,7 +33,13 @@ class MoorTest {
         // then
         assertThat(on21.output())
                 .contains(
-                        "java 21.0.8", "-XX:+UseSerialGC", "-Xms32m", "-Xmx256m", "parallelism=4", "up\n--agents\n2\n")
+                        "java 21.0.8",
+                        "-XX:+UseSerialGC",
+                        "-Xms32m",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:MaxRAMPercentage=50",
+                        "parallelism=4",
+                        "up\n--agents\n2\n")
                 .doesNotContain(UNSAFE, "SharedArchiveFile");
         assertThat(on25.output()).contains("java 25.0.3", UNSAFE);
     }
@@ -52,7 +58,7 @@ class MoorTest {
                 .contains(
                         "-XX:TieredStopAtLevel=1",
                         "-XX:SharedArchiveFile=" + moor.home().resolve(".moor/cache"))
-                .doesNotContain("-Xmx256m");
+                .doesNotContain("-XX:MaxRAMPercentage=50");
     }
 
     @Test
@@ -175,8 +181,9 @@ class MoorTest {
         // then
         assertThat(run.output().lines())
                 .containsSubsequence(
-                        "-Dmoorage.up.flags=-Djava.util.concurrent.ForkJoinPool.common.parallelism=4", "-Xmx256m")
-                .containsSubsequence("-Xmx256m", "-Done=1", "-Dtwo=2", "-jar");
+                        "-Dmoorage.up.flags=-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
+                        "-XX:MaxRAMPercentage=50")
+                .containsSubsequence("-XX:MaxRAMPercentage=50", "-Done=1", "-Dtwo=2", "-jar");
     }
 
     @Test
