@@ -68,6 +68,13 @@ public final class IsolatorChain {
         each("isolate", isolator -> isolator.isolate(containerId, pid));
     }
 
+    /** Returns the container's pids from the first isolator that tracks them. */
+    public Optional<List<Long>> processes(ContainerId containerId) {
+        var found = new ArrayList<List<Long>>(1);
+        each("processes", isolator -> isolator.processes(containerId).ifPresent(found::add));
+        return found.stream().findFirst();
+    }
+
     /** Whether one of them is certain that no process is left. */
     public boolean destroy(ContainerId containerId) {
         var certain = new boolean[1];

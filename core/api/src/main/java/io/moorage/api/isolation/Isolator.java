@@ -45,6 +45,14 @@ public interface Isolator extends ExtensionPoint {
     default void isolate(ContainerId containerId, long pid) {}
 
     /**
+     * Returns the pids of all live processes of the container, or no value if this isolator does not track them. Called
+     * repeatedly during the kill grace period.
+     */
+    default Optional<List<Long>> processes(ContainerId containerId) {
+        return Optional.empty();
+    }
+
+    /**
      * Kills the container's remaining processes. Called when the first process has exited or the container must
      * terminate immediately.
      *

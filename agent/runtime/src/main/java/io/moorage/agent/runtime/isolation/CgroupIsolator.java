@@ -134,6 +134,20 @@ public final class CgroupIsolator implements Isolator {
     }
 
     @Override
+    public Optional<List<Long>> processes(ContainerId containerId) {
+        try {
+            return cgroups.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(cgroups.get().processes(containerId).stream()
+                            .map(ProcessHandle::pid)
+                            .toList());
+        } catch (IOException e) {
+            LOG.debug("Cannot list the processes of container '{}'.", containerId.value(), e);
+            return Optional.empty();
+        }
+    }
+
+    @Override
     public boolean destroy(ContainerId containerId) {
         if (cgroups.isEmpty()) {
             return false;

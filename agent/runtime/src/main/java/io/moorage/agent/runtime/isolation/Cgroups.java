@@ -29,6 +29,9 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
     /** Where a process writes 0 to enter the container's cgroups. */
     List<Path> entrances(ContainerId containerId);
 
+    /** Returns the container's live processes. */
+    List<ProcessHandle> processes(ContainerId containerId) throws IOException;
+
     /** Every process of the container is sent SIGKILL, those it forks meanwhile too. */
     Killing killing(ContainerId containerId);
 

@@ -92,6 +92,11 @@ final class CgroupsV1 implements Cgroups {
     }
 
     @Override
+    public List<ProcessHandle> processes(ContainerId containerId) throws IOException {
+        return leading.processes(containerId);
+    }
+
+    @Override
     public long outOfMemoryKills(ContainerId containerId) {
         var directory = byController.get("memory");
         return directory == null

@@ -85,6 +85,11 @@ final class CgroupsV2 implements Cgroups {
     }
 
     @Override
+    public List<ProcessHandle> processes(ContainerId containerId) throws IOException {
+        return directory.processes(containerId);
+    }
+
+    @Override
     public long outOfMemoryKills(ContainerId containerId) {
         return CgroupDirectory.number(directory.of(containerId).resolve("memory.events"), "oom_kill");
     }

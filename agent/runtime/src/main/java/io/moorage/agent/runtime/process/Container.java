@@ -23,6 +23,8 @@ final class Container {
     private final ContainerConfig config;
     private Stage stage = Stage.STARTING;
     private long pid;
+    private boolean inGracePeriod;
+    private boolean killed;
     private final List<Integer> waitingSignals = new ArrayList<>();
 
     Container(ContainerConfig config) {
@@ -52,6 +54,19 @@ final class Container {
 
     void firstProcess(long processId) {
         pid = processId;
+    }
+
+    /** Whether it has been sent SIGTERM but not SIGKILL. */
+    boolean inGracePeriod() {
+        return inGracePeriod && !killed;
+    }
+
+    void beginGracePeriod() {
+        inGracePeriod = true;
+    }
+
+    void markKilled() {
+        killed = true;
     }
 
     void moveTo(Stage next) {

@@ -24,7 +24,8 @@ final class KeeperOrders implements AutoCloseable {
         this.link = link;
     }
 
-    void signal(ContainerId id, int signal) {
+    /** Signals the container's session, and runs {@code after} even if the keeper cannot be reached. */
+    void signal(ContainerId id, int signal, Runnable after) {
         behind(() -> {
             try {
                 var answer = link.client().signal(new KeeperTaskId(id.value()), signal, SignalScope.SESSION);
@@ -34,6 +35,7 @@ final class KeeperOrders implements AutoCloseable {
             } catch (KeeperUnavailableException e) {
                 LOG.warn("Cannot send signal {} to container '{}': {}", signal, id.value(), e.getMessage());
             }
+            after.run();
         });
     }
 

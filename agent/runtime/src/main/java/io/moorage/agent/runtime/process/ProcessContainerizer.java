@@ -47,6 +47,8 @@ public final class ProcessContainerizer implements Containerizer {
     private final Turns turns = new Turns("process-containers");
     private final ExecutorService starters;
     private final KeeperOrders orders;
+    private final GracefulStops stops;
+    private final StopMarkers stopMarkers;
     private final Map<ContainerId, Container> containers = new HashMap<>();
     private ContainerListener listener = event -> {};
 
@@ -59,6 +61,8 @@ public final class ProcessContainerizer implements Containerizer {
                 task -> turns.post(() -> taskEnded(task)),
                 () -> turns.post(this::reconcile));
         this.orders = new KeeperOrders(link);
+        this.stops = new GracefulStops(this.isolators, orders);
+        this.stopMarkers = new StopMarkers(config.keeperDirectory().resolve("stopping"));
         this.containerStart = new ContainerStart(link, this.isolators, config);
         this.ending = new ContainerEnding(link, this.isolators);
         this.starters = Executors.newFixedThreadPool(
@@ -81,6 +85,9 @@ public final class ProcessContainerizer implements Containerizer {
         turns.post(() -> {
             listener = events;
             known.forEach(config -> containers.put(config.containerId(), new Container(config)));
+            containers.values().stream()
+                    .filter(container -> stopMarkers.contains(container.id()))
+                    .forEach(Container::beginGracePeriod);
             isolators.recover(known);
             if (!known.isEmpty() || link.mayRemember()) {
                 adopt(List.copyOf(containers.values()));
@@ -257,14 +264,23 @@ public final class ProcessContainerizer implements Containerizer {
     private void end(Container container, ExitStatus status) {
         if (container.stage() == Container.Stage.STARTING || container.stage() == Container.Stage.RUNNING) {
             container.moveTo(Container.Stage.ENDING);
-            endProcesses(container, FirstProcess.ENDED, () -> {
-                var event = exited(container.id(), status);
-                turns.post(() -> {
-                    container.moveTo(Container.Stage.EXITED);
-                    emit(event);
-                });
-            });
+            if (container.inGracePeriod()) {
+                stops.awaitExit(container.config(), container.pid(), () -> turns.post(() -> finish(container, status)));
+            } else {
+                finish(container, status);
+            }
         }
+    }
+
+    private void finish(Container container, ExitStatus status) {
+        endProcesses(container, FirstProcess.ENDED, () -> {
+            stopMarkers.remove(container.id());
+            var event = exited(container.id(), status);
+            turns.post(() -> {
+                container.moveTo(Container.Stage.EXITED);
+                emit(event);
+            });
+        });
     }
 
     /** A command that did its work in spite of a bound reached by one of its children has done it. */
@@ -297,18 +313,32 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     private void signal(Container container, int signal) {
+        if (signal == SIGKILL) {
+            container.markKilled();
+            stops.kill(container.id());
+        }
         switch (container.stage()) {
             case STARTING -> container.await(signal);
             case RUNNING -> {
                 if (signal == SIGKILL) {
                     endProcesses(container, FirstProcess.MAY_RUN, () -> {});
+                } else if (signal == GracefulStops.SIGTERM) {
+                    terminate(container);
                 } else {
-                    orders.signal(container.id(), signal);
+                    orders.signal(container.id(), signal, () -> {});
                 }
             }
             case ENDING, EXITED, FAILED ->
                 LOG.debug(
                         "Container '{}' has already terminated.", container.id().value());
+        }
+    }
+
+    private void terminate(Container container) {
+        container.beginGracePeriod();
+        if (container.inGracePeriod()) {
+            stopMarkers.add(container.id());
+            stops.terminate(container.config(), container.pid());
         }
     }
 
@@ -351,6 +381,7 @@ public final class ProcessContainerizer implements Containerizer {
     public void close() {
         turns.close();
         starters.shutdownNow();
+        stops.close();
         orders.close();
         ending.close();
         link.close();

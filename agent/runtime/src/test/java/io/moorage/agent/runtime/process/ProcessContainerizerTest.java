@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,33 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Override
     protected int straysOfUnknown() {
         return 1;
+    }
+
+    @Test
+    void shouldLeaveNoProcessAfterShutdown() throws Exception {
+        // given: a slow worker, and an orphan that has no token, left the session and ignores SIGTERM
+        var mark = mark();
+        var task = shell("""
+                (setsid sh -c 'trap "sleep 0.2; touch finished; exit" TERM; sleep %1$s & wait' &)
+                (trap '' TERM; setsid env -i /bin/sleep %1$s &)
+                sleep %1$s
+                """.formatted(mark));
+        containerizer.launch(task);
+        long pid = events.started(task.containerId()).pid();
+        Await.until("all processes run", () -> Await.processes(mark).size() == 3);
+        containerizer.close();
+
+        // when
+        int stopped = new ProcessShutdown(
+                        List.of(new ProcessShutdown.Task(task.token(), pid, Duration.ofSeconds(2))),
+                        KeeperContainers.keeper(directory),
+                        Duration.ZERO)
+                .run();
+
+        // then
+        assertThat(stopped).isEqualTo(1);
+        assertThat(Await.processes(mark)).isEmpty();
+        assertThat(Path.of(task.sandbox(), "finished")).exists();
     }
 
     @Test
