@@ -372,7 +372,8 @@
         <version>3.6.1</version>
         <configuration>
           <!-- Two cores give the common pool one thread, and then some libraries start a thread per callback. -->
-          <argLine>${moorage.test.jit} -XX:+UseSerialGC -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- MetaspaceSize keeps class loading from causing full collections, whose pauses trip timeouts. -->
+          <argLine>${moorage.test.jit} -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <excludedGroups>${moorage.test.excludedGroups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
