@@ -349,15 +349,22 @@ final class FollowedChanges {
         silent.askedAgain();
     }
 
+    private void endSilence(int claimant) {
+        if (silent.contains(claimant)) {
+            silent.remove(claimant);
+            agents.allDue(); // its offers may have kept other silent claimants waiting
+        }
+    }
+
     private void wantNothing(int claimant) {
-        silent.remove(claimant);
+        endSilence(claimant);
         filters.forget(claimant, agents::due);
         claimants.want(claimant, false);
     }
 
     private void want(FrameworkId frameworkId, Role role, boolean wants) {
         int claimant = wants ? claimants.findOrAdd(frameworkId, role) : claimants.find(frameworkId, role);
-        silent.remove(claimant);
+        endSilence(claimant);
         if (claimant >= 0 && claimants.want(claimant, wants)) {
             agents.allDue();
             optimists.wants(claimant);
@@ -411,6 +418,9 @@ final class FollowedChanges {
                 optimists.lookAgain();
             }
             held.add(claimant, -1);
+            if (held.of(claimant) == 0 && silent.contains(claimant)) {
+                agents.allDue(); // silent claimants may receive offers again
+            }
             agents.roomGrew();
         }
     }

@@ -52,7 +52,10 @@ final class SilentClaimants {
 
     /** Who is to be asked again, as the plan leaves something that it may have; of a settled index. */
     Optional<Claimant> askAgain(AllocationIndex index, Plan plan) {
-        if (inOrder.isEmpty()) {
+        // Wait for their remaining offers to time out. Otherwise the parts of an agent would time out and be offered
+        // again one by one, and no other framework would ever see them together.
+        if (inOrder.isEmpty()
+                || inOrder.stream().anyMatch(claimant -> index.held().of(claimant) > 0)) {
             return Optional.empty();
         }
         var left = new HashMap<Integer, Resources>();

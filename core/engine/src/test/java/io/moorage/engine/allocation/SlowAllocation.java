@@ -153,6 +153,10 @@ final class SlowAllocation {
 
     /** What would be left to those that left offers unanswered. */
     List<Grant> leftToSilent(ClusterState state) {
+        if (state.live().offers().all().stream()
+                .anyMatch(offer -> silent.contains(new Claimant(offer.frameworkId(), offer.role())))) {
+            return List.of();
+        }
         var all = Set.copyOf(silent);
         silent.clear();
         var plan = plan(state);
@@ -210,6 +214,10 @@ final class SlowAllocation {
     }
 
     private Optional<Grant> next(AgentId agent, boolean owedOnly) {
+        var agentFilters = filters.stream()
+                .filter(filter -> filter.agentId().equals(agent))
+                .toList();
+        var shares = new HashMap<String, Double>();
         return state.live().frameworks().values().stream()
                 .filter(LiveFramework::connected)
                 .flatMap(framework -> framework.info().roles().stream()
@@ -222,10 +230,10 @@ final class SlowAllocation {
                         .map(part -> new Grant(agent, claimant, part))
                         .stream())
                 .filter(this::worthwhile)
-                .filter(grant -> filters.stream().noneMatch(filter -> refuses(filter, grant)))
+                .filter(grant -> agentFilters.stream().noneMatch(filter -> refuses(filter, grant)))
                 .filter(this::keepsRules)
                 .filter(grant -> mayHoldMore(grant.claimant()))
-                .min((one, other) -> compare(one.claimant(), other.claimant()));
+                .min((one, other) -> compare(one.claimant(), other.claimant(), shares));
     }
 
     /**
@@ -376,7 +384,7 @@ final class SlowAllocation {
     }
 
     /** From the top: at the first node where their ways part the smaller share decides, then fewer offers, then the name. */
-    private int compare(Claimant one, Claimant other) {
+    private int compare(Claimant one, Claimant other, Map<String, Double> shares) {
         var first = nodesOf(one);
         var second = nodesOf(other);
         for (int depth = 0; ; depth++) {
@@ -390,7 +398,7 @@ final class SlowAllocation {
                             .thenComparing(path -> path)
                             .compare(a, b);
                 }
-                return Comparator.comparingDouble(this::share)
+                return Comparator.comparingDouble((String path) -> shares.computeIfAbsent(path, this::share))
                         .thenComparingLong(this::offers)
                         .thenComparing(path -> path)
                         .compare(a, b);

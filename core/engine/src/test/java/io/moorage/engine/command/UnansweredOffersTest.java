@@ -3,9 +3,12 @@ package io.moorage.engine.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Filters;
+import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent.Offers;
 import io.moorage.engine.EngineConfig;
@@ -16,11 +19,14 @@ import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Frameworks that hold offers and say nothing: the one with the smallest share is asked first, and nobody has a smaller one. */
 class UnansweredOffersTest {
@@ -103,6 +109,45 @@ class UnansweredOffersTest {
 
         // then
         assertThat(slow.offerOf(other).role()).isEqualTo(new Role("slow"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void shouldOfferAnAgentWholeAfterItsPartsTimedOutAtDifferentTimes(int silentFrameworks) {
+        // given
+        IntStream.range(0, silentFrameworks).forEach(i -> silent("s" + i));
+        scene.advance(TIMEOUT.dividedBy(2));
+        agent.says(worker.id(), new TaskId("one"), TaskState.TASK_FINISHED);
+        var offered = new ArrayList<Resources>();
+
+        // when
+        for (int round = 0; round < 20; round++) {
+            for (var offer : worker.offers()) {
+                offered.add(offer.resources());
+                worker.decline(offer, Duration.ofSeconds(1));
+            }
+            scene.advance(TIMEOUT.dividedBy(4));
+        }
+
+        // then
+        assertThat(offered).contains(agent.resources());
+    }
+
+    @Test
+    void shouldOfferAgainWhenTheLastUnansweredOfferDisappearsWithItsAgent() {
+        // given
+        worker.stop();
+        var silent = silent("silent");
+        scene.advance(TIMEOUT.dividedBy(2));
+        var other = scene.agent("other");
+        scene.advance(TIMEOUT.dividedBy(2).plusSeconds(2));
+        assertThat(silent.offers()).extracting(Offer::agentId).containsExactly(other.id());
+
+        // when
+        other.closeLink();
+
+        // then
+        assertThat(silent.offers()).extracting(Offer::agentId).containsExactly(agent.id());
     }
 
     private String why(FakeFramework framework) {
