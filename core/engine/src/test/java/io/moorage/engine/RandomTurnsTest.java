@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,8 +27,10 @@ import org.junit.jupiter.api.Test;
  * the one before by its turn's changes alone, is the same taken apart into pages and put together, and its decided part is what
  * the registry's image adds up to.
  */
+@Tag("simulation")
 class RandomTurnsTest {
     private static final int SEEDS = 100;
+    private static final List<Long> CHOSEN_SEEDS = List.of(15L, 36L, 80L, 86L, 88L, 99L, 104L, 107L);
     private static final int SEEDS_WITH_IDENTITY = 10;
     private static final int SEEDS_PER_OPTIMISTS = 10;
     private static final int STEPS = 150;
@@ -45,10 +48,12 @@ class RandomTurnsTest {
         Set<String> reached = new TreeSet<>();
 
         // when
-        for (long seed = 0; seed < SEEDS + SEEDS_WITH_IDENTITY; seed++) {
-            new Play(seed, reached).act();
-        }
         new Play(SEEDS, reached).preempt();
+        TestTier.runSeeds(
+                CHOSEN_SEEDS,
+                SEEDS + SEEDS_WITH_IDENTITY,
+                () -> reached.containsAll(CHANGES),
+                seed -> new Play(seed, reached).act());
 
         // then
         assertThat(reached).containsAll(CHANGES);

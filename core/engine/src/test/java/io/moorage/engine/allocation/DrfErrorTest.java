@@ -3,6 +3,7 @@ package io.moorage.engine.allocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.FakeFramework;
@@ -11,10 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** How far from fair shares can be at worst: by one offer. */
+@Tag("simulation")
 class DrfErrorTest {
     private static final int AGENTS = 60;
 
@@ -24,8 +28,12 @@ class DrfErrorTest {
         }
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, TestTier.seeds(3, 10));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    @MethodSource("seeds")
     void shouldBeOfOneAgentAtMostWhateverTheWeights(long seed) {
         // given
         var random = new Random(seed);

@@ -2,14 +2,17 @@ package io.moorage.engine.allocation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.engine.TestTier;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class FairnessCheckTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = TestTier.seeds(8, 40);
     private static final int STEPS = 120;
 
     private final List<String> problems = new ArrayList<>();

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** As {@link SameAsSlowAllocationTest}, where some of agents may be taken back and volumes are shared. */
+@Tag("simulation")
 class KindsAsInSlowAllocationTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS_MAX = 60;
+    private static final int SEEDS = TestTier.seeds(6, SEEDS_MAX);
     private static final int STEPS = 150;
 
     @Test
@@ -29,10 +33,10 @@ class KindsAsInSlowAllocationTest {
         }
 
         // then
-        assertThat(shared.get()).as("states in which two hold one volume").isGreaterThan(20);
+        assertThat(shared.get()).as("states in which two hold one volume").isGreaterThan(20 * SEEDS / SEEDS_MAX);
         assertThat(revocable.get())
                 .as("states with an offer of what is revocable")
-                .isGreaterThan(200);
+                .isGreaterThan(200 * SEEDS / SEEDS_MAX);
     }
 
     private static void play(long seed, Allocator allocator, AtomicInteger shared, AtomicInteger revocable) {
@@ -109,7 +113,7 @@ class KindsAsInSlowAllocationTest {
     @EnumSource
     void shouldSeeAMistakeOfAnAllocator(Mistake mistake) {
         assertThatThrownBy(() -> {
-                    for (long seed = 1; seed < SEEDS; seed += 3) { // without quotas, which these know nothing of
+                    for (long seed = 1; seed < SEEDS_MAX; seed += 3) { // without quotas, which these know nothing of
                         play(seed, mistake::plan, new AtomicInteger(), new AtomicInteger());
                     }
                 })

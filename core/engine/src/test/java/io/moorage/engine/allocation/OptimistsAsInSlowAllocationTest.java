@@ -3,14 +3,17 @@ package io.moorage.engine.allocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** As {@link SameAsSlowAllocationTest}, where frameworks share their offers: who may accept each, too. */
+@Tag("simulation")
 class OptimistsAsInSlowAllocationTest {
-    private static final int SEEDS = 8;
+    private static final int SEEDS = TestTier.seeds(2, 8);
     private static final int STEPS = 100;
 
     @ParameterizedTest

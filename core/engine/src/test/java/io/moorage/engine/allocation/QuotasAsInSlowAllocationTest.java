@@ -3,16 +3,20 @@ package io.moorage.engine.allocation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.engine.TestTier;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Operators change quotas and weights while agents and frameworks do anything they may do; each cycle decides as the slow allocation. */
+@Tag("simulation")
 class QuotasAsInSlowAllocationTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS_MAX = 60;
+    private static final int SEEDS = TestTier.seeds(8, SEEDS_MAX);
     private static final int STEPS = 150;
 
     @Test
@@ -100,7 +104,7 @@ class QuotasAsInSlowAllocationTest {
     @EnumSource
     void shouldSeeAMistakeOfALedger(Mistake mistake) {
         assertThatThrownBy(() -> {
-                    for (long seed = 0; seed < SEEDS; seed++) {
+                    for (long seed = 0; seed < SEEDS_MAX; seed++) {
                         play(seed, mistake::plan);
                     }
                 })

@@ -8,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.Sorters;
 import io.moorage.engine.Sorters.Sorter;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.DecidedRole;
@@ -15,13 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** As {@link SameAsSlowAllocationTest}, where turns are drawn; and they are drawn as weights say. */
+@Tag("simulation")
 class RandomTurnsAsInSlowAllocationTest {
-    private static final int SEEDS = 6;
+    private static final int SEEDS = TestTier.seeds(2, 6);
     private static final int STEPS = 100;
     private static final int TURNS = 20_000;
 

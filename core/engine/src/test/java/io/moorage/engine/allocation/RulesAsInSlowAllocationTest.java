@@ -10,6 +10,7 @@ import io.moorage.api.OfferConstraints.Constraint;
 import io.moorage.api.OfferConstraints.Hostname;
 import io.moorage.api.OfferConstraints.TextEquals;
 import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.rule.OfferRule.AgentTest;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.scene.FakeAgent;
@@ -18,15 +19,18 @@ import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** As {@link SameAsSlowAllocationTest}, where agents differ and frameworks say of which of them they want offers. */
+@Tag("simulation")
 class RulesAsInSlowAllocationTest {
     private static final AllocationConfig CONFIG = new AllocationConfig(true, Optional.of(new FaultDomain("eu", "0")));
-    private static final int SEEDS = 20;
+    private static final int SEEDS_MAX = 20;
+    private static final int SEEDS = TestTier.seeds(3, SEEDS_MAX);
     private static final int STEPS = 100;
 
     @ParameterizedTest
@@ -117,7 +121,9 @@ class RulesAsInSlowAllocationTest {
     }
 
     private static void play(Mistake mistake) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        // A mistake ends the loop at the first seed that exposes it.
+        int seeds = mistake == Mistake.NONE ? SEEDS : SEEDS_MAX;
+        for (long seed = 0; seed < seeds; seed++) {
             play(seed, mistake::plan, false);
         }
     }

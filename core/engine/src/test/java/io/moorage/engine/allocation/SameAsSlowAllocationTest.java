@@ -15,6 +15,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,8 +37,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Agents, frameworks and operators do anything they may do at random; every cycle makes the offers that the slow allocation names, and
  * none that it names is left out, though only a part of the agents is looked at.
  */
+@Tag("simulation")
 class SameAsSlowAllocationTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS_MAX = 40;
+    private static final int SEEDS = TestTier.seeds(5, SEEDS_MAX);
     private static final int STEPS = 120;
 
     @Test
@@ -75,7 +79,8 @@ class SameAsSlowAllocationTest {
                     .in(i % 3 == 0 ? "eng" : "eng/r" + i % 5)
                     .subscribe());
         }
-        for (int i = 0; i < 40; i++) {
+        int agents = TestTier.FULL ? 40 : 3;
+        for (int i = 0; i < agents; i++) {
             var everybodys = Resources.of(1 + random.nextInt(8), 1024, 0);
             new FakeAgent(scene, "host" + i)
                     .has(i % 4 == 0 ? everybodys.plus(reserved("eng/r" + i % 5)) : everybodys)
@@ -93,7 +98,7 @@ class SameAsSlowAllocationTest {
             scene.advance(Duration.ofMillis(random.nextInt(2_000)));
             watch.nothingIsLeftOut();
         }
-        assertThat(watch.offers()).isGreaterThan(1_000);
+        assertThat(watch.offers()).isGreaterThan(25L * agents);
     }
 
     private static Resources reserved(String role) {
@@ -200,7 +205,9 @@ class SameAsSlowAllocationTest {
     }
 
     private static void play(Mistake mistake) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        // A mistake ends the loop at the first seed that exposes it.
+        int seeds = mistake == Mistake.NONE ? SEEDS : SEEDS_MAX;
+        for (long seed = 0; seed < seeds; seed++) {
             play(seed, mistake::plan);
         }
     }

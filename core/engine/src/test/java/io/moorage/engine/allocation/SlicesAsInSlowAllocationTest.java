@@ -10,12 +10,14 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,8 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * As {@link SameAsSlowAllocationTest}, where frameworks want offers of a size or from a size on, hold no more of them than they may, and
  * not every resource counts in shares.
  */
+@Tag("simulation")
 class SlicesAsInSlowAllocationTest {
-    private static final int SEEDS = 10;
+    private static final int SEEDS_MAX = 10;
+    private static final int SEEDS = TestTier.seeds(2, SEEDS_MAX);
     private static final int STEPS = 100;
     private static final int OFFERS_MAX = 3;
 
@@ -141,7 +145,9 @@ class SlicesAsInSlowAllocationTest {
     }
 
     private static void play(Mistake mistake) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        // A mistake ends the loop at the first seed that exposes it.
+        int seeds = mistake == Mistake.NONE ? SEEDS : SEEDS_MAX;
+        for (long seed = 0; seed < seeds; seed++) {
             play(seed, mistake::plan, false, OFFERS_MAX);
         }
     }

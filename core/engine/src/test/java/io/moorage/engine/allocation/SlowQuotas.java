@@ -84,6 +84,12 @@ final class SlowQuotas {
 
     /** What holds for an amount holds for every smaller one. */
     private static long largest(long most, LongPredicate holds) {
+        if (holds.test(most)) {
+            return most;
+        }
+        if (!holds.test(1)) {
+            return 0;
+        }
         long low = 0;
         long high = most;
         while (low < high) {

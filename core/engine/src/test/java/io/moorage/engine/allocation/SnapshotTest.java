@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.allocation.AllocationSnapshot;
 import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Command.PlanAnswer;
 import io.moorage.engine.offer.Allocators;
@@ -14,10 +15,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class SnapshotTest {
-    private static final int SEEDS = 8;
+    private static final int SEEDS = TestTier.seeds(3, 8);
     private static final int STEPS = 300;
     private static final int STEPS_OF_A_PLAN = 5;
 

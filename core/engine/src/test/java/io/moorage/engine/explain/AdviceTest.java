@@ -19,6 +19,7 @@ import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.Suppress;
 import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
@@ -42,14 +43,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * From any state that a random play reaches, whoever does what is advised, and nothing else, until nothing is advised any more, has the
  * offer and can launch there. The others want nothing meanwhile: they could take what becomes free.
  */
+@Tag("simulation")
 class AdviceTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = TestTier.seeds(40, 200);
     private static final int STEPS = 60;
     private static final int ADVICE_MAX = 20;
 

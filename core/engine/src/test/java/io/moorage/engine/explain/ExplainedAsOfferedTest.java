@@ -8,6 +8,7 @@ import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.LiveChange.OffersMade;
@@ -26,14 +27,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Agents, frameworks and operators do anything they may do. Before each cycle every claimant is explained with every agent: what is said to be
  * offered next is what the cycle offers, and of every other pair exactly one rule says no.
  */
+@Tag("simulation")
 class ExplainedAsOfferedTest {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = TestTier.seeds(3, 20);
     private static final int STEPS = 80;
 
     private final Set<String> rules = new TreeSet<>();

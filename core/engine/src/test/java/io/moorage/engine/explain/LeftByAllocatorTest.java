@@ -15,6 +15,7 @@ import io.moorage.api.allocation.Claimant;
 import io.moorage.api.allocation.PlanDraft;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.ClaimantExplanation.AgentAnswer;
@@ -29,14 +30,20 @@ import io.moorage.engine.scene.OneAtATime;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is said where an allocator decides that is not on the loop. */
+@Tag("simulation")
 class LeftByAllocatorTest {
     private static final int SEEDS = 60;
+    private static final List<Long> CHOSEN_SEEDS = List.of(32L, 33L, 34L, 46L, 47L, 56L);
+    private static final List<String> RULES =
+            List.of("filtered", "quota-limit", "kept-for-guarantees", "reserved-for-others", "region", "gpus");
     private static final int STEPS = 60;
 
     private final Set<String> rules = new TreeSet<>();
@@ -159,7 +166,7 @@ class LeftByAllocatorTest {
         var choosy = new AllocationConfig(true, Optional.of(new FaultDomain("eu", "a"))).withOffersMax(2);
 
         // when
-        for (long seed = 0; seed < SEEDS; seed++) {
+        TestTier.runSeeds(CHOSEN_SEEDS, SEEDS, () -> left > SEEDS && rules.containsAll(RULES), seed -> {
             var scene = new Scene(new OneAtATime(), choosy);
             var play = new RandomPlay(scene, seed);
             switch ((int) (seed % 3)) {
@@ -174,12 +181,11 @@ class LeftByAllocatorTest {
                     said.left().ifPresent(snapshot -> hold(said, snapshot.values()));
                 }
             }
-        }
+        });
 
         // then
         assertThat(left).isGreaterThan(SEEDS);
-        assertThat(rules)
-                .contains("filtered", "quota-limit", "kept-for-guarantees", "reserved-for-others", "region", "gpus");
+        assertThat(rules).containsAll(RULES);
     }
 
     private void hold(Effect.Explain said, AllocationSnapshot snapshot) {

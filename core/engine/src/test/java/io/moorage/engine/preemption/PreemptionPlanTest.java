@@ -10,6 +10,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.Value.Scalar;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.change.DurableChange.RoleQuotaSet;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.DecidedAppliers;
@@ -23,14 +24,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which tasks are ended for so much room, by example and against a model that tries every set of tasks. */
+@Tag("simulation")
 class PreemptionPlanTest {
     private static final Role STARVED = new Role("prod/web");
     private static final Role BATCH = new Role("batch");
     private static final Role OWED = new Role("owed");
-    private static final int SEEDS = 3_000;
+    private static final int SEEDS = TestTier.seeds(500, 3_000);
 
     private final List<AgentRoom> agents = new ArrayList<>();
     private Decided decided = Decided.EMPTY;

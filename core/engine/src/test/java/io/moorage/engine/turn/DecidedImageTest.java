@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.DurableChange.FrameworkTornDown;
 import io.moorage.engine.scene.CborChanges;
@@ -20,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class DecidedImageTest {
     private static final Epoch EPOCH = new Epoch(new ClusterId("c"), 1);
-    private static final int SEEDS = 200;
+    private static final int SEEDS = TestTier.seeds(30, 200);
     private static final int CHANGES_MAX = 120;
 
     private final CborChanges codec = new CborChanges();
