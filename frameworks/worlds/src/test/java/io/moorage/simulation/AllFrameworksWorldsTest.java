@@ -10,14 +10,17 @@ import io.moorage.service.ServiceSchedulerFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * All frameworks as they are shipped, in one cluster that is too small for them at times, in bad weather: they share its agents by
  * offers alone, and none of them loses or doubles anything for the others' sake.
  */
+@Tag("simulation")
 class AllFrameworksWorldsTest {
-    private static final int FIXED_SEEDS = 6;
+    private static final int FIXED_SEEDS_MAX = 6;
+    private static final int FIXED_SEEDS = Seeds.count(1, FIXED_SEEDS_MAX);
     private static final Duration SEEDS_BUDGET = Duration.ofSeconds(10);
     private static final PluginId SERVICE = new PluginId("service");
     private static final int TASKS = 24;
@@ -35,23 +38,13 @@ class AllFrameworksWorldsTest {
 
     @Test
     void shouldLoseAndDoubleNothingInFreshWorlds() {
-        // given
-        long wanted = Long.getLong("moorage.simulation.seeds", 0);
-        long base = System.nanoTime();
-        long end = base + SEEDS_BUDGET.toNanos();
-        long lived = 0;
-
-        // when, then
-        while (wanted > 0 ? lived < wanted : System.nanoTime() < end) {
-            live(cluster(base + lived++));
-        }
-        assertThat(lived).isPositive();
+        Seeds.fresh(SEEDS_BUDGET).forEach(seed -> live(cluster(seed)));
     }
 
     @Test
     void shouldCatchARegistryThatHasNotSynced() {
         assertThatThrownBy(() -> {
-                    for (long seed = 1; seed <= FIXED_SEEDS; seed++) {
+                    for (long seed = 1; seed <= FIXED_SEEDS_MAX; seed++) {
                         live(cluster(seed).seed(Bug.SKIPS_SYNC));
                     }
                 })

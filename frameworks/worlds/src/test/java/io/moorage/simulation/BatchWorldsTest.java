@@ -10,14 +10,17 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The batch framework as it is shipped, beside the service framework, on the production engines, in bad weather. */
+@Tag("simulation")
 class BatchWorldsTest {
-    private static final int FIXED_SEEDS = 12;
+    private static final int FIXED_SEEDS = Seeds.count(2, 12);
     private static final Duration SEEDS_BUDGET = Duration.ofSeconds(10);
-    private static final int NAMED_SEEDS = 10;
+    private static final int NAMED_SEEDS_MAX = 10;
+    private static final int NAMED_SEEDS = Seeds.count(2, NAMED_SEEDS_MAX);
     private static final PluginId SERVICE = new PluginId("service");
     private static final int TASKS = 24;
 
@@ -32,17 +35,7 @@ class BatchWorldsTest {
 
     @Test
     void shouldEndEachTaskInFreshWorlds() {
-        // given
-        long wanted = Long.getLong("moorage.simulation.seeds", 0);
-        long base = System.nanoTime();
-        long end = base + SEEDS_BUDGET.toNanos();
-        long lived = 0;
-
-        // when, then
-        while (wanted > 0 ? lived < wanted : System.nanoTime() < end) {
-            live(base + lived++);
-        }
-        assertThat(lived).isPositive();
+        Seeds.fresh(SEEDS_BUDGET).forEach(BatchWorldsTest::live);
     }
 
     /** Each holds over several seeds, and a bug seeded into an edge turns it red. */
@@ -69,7 +62,7 @@ class BatchWorldsTest {
 
         void catchesItsBug() {
             assertThatThrownBy(() -> {
-                        for (long seed = 1; seed <= NAMED_SEEDS; seed++) {
+                        for (long seed = 1; seed <= NAMED_SEEDS_MAX; seed++) {
                             script.accept(cluster(seed, 2).seed(bug).boot());
                         }
                     })

@@ -17,12 +17,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cron framework as it is shipped, beside the service framework, on the production engines, in bad weather. */
+@Tag("simulation")
 class CronWorldsTest {
-    private static final int FIXED_SEEDS = 6;
-    private static final int SEQUENCE_SEEDS = 10;
+    private static final int FIXED_SEEDS = Seeds.count(1, 6);
+    private static final int SEQUENCE_SEEDS_MAX = 10;
+    private static final int SEQUENCE_SEEDS = Seeds.count(2, SEQUENCE_SEEDS_MAX);
     private static final Duration SEEDS_BUDGET = Duration.ofSeconds(10);
     private static final PluginId SERVICE = new PluginId("service");
     private static final Instant FIRST = Instant.parse("2026-01-01T00:00:10Z");
@@ -38,17 +41,7 @@ class CronWorldsTest {
 
     @Test
     void shouldLoseAndDoubleNoSlotInFreshWorlds() {
-        // given
-        long wanted = Long.getLong("moorage.simulation.seeds", 0);
-        long base = System.nanoTime();
-        long end = base + SEEDS_BUDGET.toNanos();
-        long lived = 0;
-
-        // when, then
-        while (wanted > 0 ? lived < wanted : System.nanoTime() < end) {
-            live(base + lived++);
-        }
-        assertThat(lived).isPositive();
+        Seeds.fresh(SEEDS_BUDGET).forEach(CronWorldsTest::live);
     }
 
     @Test
@@ -61,7 +54,7 @@ class CronWorldsTest {
     @Test
     void shouldDoubleThatSlotIfItsRunDidNotGiveWayToItsInstance() {
         assertThatThrownBy(() -> {
-                    for (long seed = 1; seed <= SEQUENCE_SEEDS; seed++) {
+                    for (long seed = 1; seed <= SEQUENCE_SEEDS_MAX; seed++) {
                         diesAfterLaunch(cluster(seed, new KeepsRuns()), Set.of());
                     }
                 })
@@ -92,7 +85,7 @@ class CronWorldsTest {
     @Test
     void shouldDoubleThatSlotIfTheRegistryHadNotSynced() {
         assertThatThrownBy(() -> {
-                    for (long seed = 1; seed <= SEQUENCE_SEEDS; seed++) {
+                    for (long seed = 1; seed <= SEQUENCE_SEEDS_MAX; seed++) {
                         diesAfterLaunch(cluster(seed), Set.of(Bug.SKIPS_SYNC));
                     }
                 })

@@ -7,11 +7,13 @@ import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.workload.offer.AgentOffer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The service framework as it is shipped, on the production engines, in bad weather. */
+@Tag("simulation")
 class ServiceWorldsTest {
-    private static final int FIXED_SEEDS = 12;
+    private static final int FIXED_SEEDS = Seeds.count(2, 12);
     private static final Duration SEEDS_BUDGET = Duration.ofSeconds(15);
     private static final PluginId SERVICE = new PluginId("service");
 
@@ -24,17 +26,7 @@ class ServiceWorldsTest {
 
     @Test
     void shouldRunWhatWasAnsweredWith201InFreshWorlds() {
-        // given
-        long wanted = Long.getLong("moorage.simulation.seeds", 0);
-        long base = System.nanoTime();
-        long end = base + SEEDS_BUDGET.toNanos();
-        long lived = 0;
-
-        // when, then
-        while (wanted > 0 ? lived < wanted : System.nanoTime() < end) {
-            live(base + lived++);
-        }
-        assertThat(lived).isPositive();
+        Seeds.fresh(SEEDS_BUDGET).forEach(ServiceWorldsTest::live);
     }
 
     @Test
@@ -60,7 +52,7 @@ class ServiceWorldsTest {
     /** Without faults from the time when it is to leave on, a service has left a minute later, and served as many all the while. */
     @Test
     void shouldLeaveAMachineBeforeItsWindowOpens() {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= Seeds.count(1, 3); seed++) {
             // given
             var cluster = new SimCluster(seed, 3)
                     .host(SERVICE, new ServiceSchedulerFactory())
