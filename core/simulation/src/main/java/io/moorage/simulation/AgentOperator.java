@@ -14,11 +14,12 @@ import io.moorage.api.ResourceOperation.Unreserve;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
+import io.moorage.engine.change.DurableChange.AgentDrainStarted;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.AdmittedAgent;
-import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DrainInfo;
+import io.moorage.engine.turn.Turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,7 +91,7 @@ public final class AgentOperator {
         var id = agent.agentId();
         if (id.isPresent()) {
             switch (world.below(16)) {
-                case 0, 1, 2, 3 -> drain(id.get(), config());
+                case 0, 1, 2, 3 -> drain(id.get());
                 case 4, 5 -> deactivate(id.get());
                 case 6 -> markGone(id.get());
                 case 7, 8, 9, 10 -> convert(id.get());
@@ -151,6 +152,11 @@ public final class AgentOperator {
         return new DrainConfig(
                 world.chance(0.5) ? Optional.of(world.between(Duration.ZERO, Duration.ofSeconds(5))) : Optional.empty(),
                 world.chance(0.2));
+    }
+
+    /** Drains the agent with a random configuration. */
+    void drain(AgentId id) {
+        drain(id, config());
     }
 
     public void drain(AgentId id, DrainConfig config) {
@@ -224,8 +230,28 @@ public final class AgentOperator {
                         .isPresent();
     }
 
+    private void countOverlapsWithPreemption(Turn turn) {
+        var decided = turn.after().decided();
+        if (!PreemptionInvariant.victims(turn).isEmpty()) {
+            decided.agents().values().stream()
+                    .filter(agent -> !agent.gone())
+                    .flatMap(agent -> agent.drain().stream())
+                    .forEach(drain -> world.reach("preemption while an agent is " + drain.state()));
+        }
+        for (var change : turn.changes()) {
+            if (change instanceof AgentDrainStarted drain
+                    && decided.killIntents().values().stream()
+                            .anyMatch(kill -> kill.preemption().isPresent()
+                                    && kill.agentId().equals(Optional.of(drain.agentId())))) {
+                world.reach("drain of an agent with a preemption victim");
+            }
+        }
+    }
+
     /** A turn was released. */
-    void released(ClusterState state) {
+    void released(Turn turn) {
+        var state = turn.after();
+        countOverlapsWithPreemption(turn);
         maintenance.released(state);
         confirmed.forEach((id, promise) -> {
             if (state.decided().agent(id).filter(promise::kept).isEmpty()) {

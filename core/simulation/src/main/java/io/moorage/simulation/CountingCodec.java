@@ -2,12 +2,16 @@ package io.moorage.simulation;
 
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.DurableChange.KillIntended;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.DecidedAppliers;
 import io.moorage.engine.turn.ChangeCodec;
 import io.moorage.engine.turn.OwnTurns;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -23,6 +27,7 @@ final class CountingCodec implements ChangeCodec {
     private final SimWorld world;
     private final Predicate<DurableChange> forgets;
     private final OwnTurns own = new OwnTurns();
+    private final IdentityHashMap<DurableChange, Instant> killsDecidedAt = new IdentityHashMap<>();
     long decoded;
 
     /** @param forgets what a wrong registry does not keep */
@@ -40,7 +45,13 @@ final class CountingCodec implements ChangeCodec {
     public byte[] encode(List<DurableChange> changes, Decided before, Decided after) {
         var turn = encode(changes);
         own.remember(turn, before, after);
+        changes.stream().filter(KillIntended.class::isInstance).forEach(kill -> killsDecidedAt.put(kill, world.now()));
         return turn;
+    }
+
+    /** Returns when the leader decided on a kill. It encodes each turn at once, however long the commit takes. */
+    Instant decidedAt(KillIntended kill) {
+        return Objects.requireNonNull(killsDecidedAt.get(kill));
     }
 
     @Override

@@ -82,7 +82,7 @@ final class Invariants {
         quotas.brokenBy(turn).ifPresent(sentence -> {
             throw world.broken(sentence);
         });
-        preemptions.brokenBy(turn, world.now()).ifPresent(sentence -> {
+        preemptions.brokenBy(turn, world.now(), master::decidedAt).ifPresent(sentence -> {
             throw world.broken(sentence);
         });
         optimistic.brokenBy(turn).ifPresent(sentence -> {

@@ -34,6 +34,9 @@ final class InverseOfferInvariant {
     /** The scheduler hears this now. */
     Optional<String> told(Incarnation incarnation, SchedulerEvent event) {
         var open = told.computeIfAbsent(incarnation, heard -> new HashMap<>());
+        if (event instanceof SchedulerEvent.Error) {
+            open.clear(); // an error ends the subscription, so no rescinds follow
+        }
         if (event instanceof SchedulerEvent.RescindInverseOffer rescind
                 && open.remove(rescind.inverseOfferId()) == null) {
             return Optional.of("I15: inverse offer '%s' is rescinded, and was not made."

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * I14: a task is ended for another role only if that role lacks some of its guarantee and the task's role has a lower priority and is
@@ -49,8 +50,13 @@ final class PreemptionInvariant {
         this.preemptAfter = preemptAfter;
     }
 
-    /** What a turn broke. Turns of one leadership come one after the other. */
-    Optional<String> brokenBy(Turn turn, Instant now) {
+    /**
+     * Returns the rule that a turn violated, if any. Turns must be passed in order.
+     *
+     * @param now when the turn was released
+     * @param decidedAt when a kill was decided; a slow commit releases it much later
+     */
+    Optional<String> brokenBy(Turn turn, Instant now, Function<KillIntended, Instant> decidedAt) {
         var earlier = before.orElse(ClusterState.EMPTY);
         before = Optional.of(turn.after());
         forgive(now);
@@ -79,7 +85,9 @@ final class PreemptionInvariant {
             }
         }
         return keptTooLong(now)
-                .or(() -> victims.isEmpty() ? Optional.empty() : new Round(earlier, victims).broken(now));
+                .or(() -> victims.isEmpty()
+                        ? Optional.empty()
+                        : new Round(earlier, victims).broken(decidedAt.apply(victims.getFirst())));
     }
 
     /** What was decided while a commit took long is released late, the end of a nomination, too: that time does not count. */
@@ -142,8 +150,7 @@ final class PreemptionInvariant {
 
         Optional<String> broken(Instant now) {
             var last = rounds.put(role, now);
-            // What is decided that far apart is released closer together: one commit may take longer than the next.
-            if (last != null && last.plus(preemptAfter.dividedBy(2)).isAfter(now)) {
+            if (last != null && last.plus(preemptAfter).isAfter(now)) {
                 return Optional.of(
                         "I14: tasks are ended for role '%s' at %s and again at %s.".formatted(role.value(), last, now));
             }

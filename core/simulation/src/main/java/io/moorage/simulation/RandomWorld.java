@@ -13,32 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** The life of a small cluster in ten minutes of faults at random, and its healing: what tests judge and benchmarks count. */
+/** Simulates a small cluster with random features through ten minutes of random faults and its recovery. */
 public final class RandomWorld {
-    /** Every so many a world has a grid and a second master that follows it; its copy is compared turn by turn. */
-    private static final int WORLDS_PER_FOLLOWER = 8;
-
-    /** Every so many an operator installs, restarts and removes a plugin. */
-    private static final int WORLDS_PER_OPERATOR = 4;
-
-    /** Every so many operators set quotas and weights of the roles in which things run. */
-    private static final int WORLDS_PER_QUOTAS = 4;
-
-    /** Every so many some frameworks want only some agents, and one agent is far away and has GPUs. */
-    private static final int WORLDS_PER_CHOOSY = 4;
-
-    /** Every so many an operator drains, deactivates and gives up agents. */
-    private static final int WORLDS_PER_AGENT_OPERATOR = 4;
-
-    /** Every so many a framework of Mesos' kind subscribes over a stream of its own, which breaks. */
-    private static final int WORLDS_PER_HTTP = 3;
-
-    /** Every so many one framework never answers its offers, and one declines them all for ever. */
-    private static final int WORLDS_PER_IDLERS = 3;
-
-    private static final List<Role> ROLES = List.of(new Role("web"), new Role("web/shop"), new Role("nobody"));
+    private static final Role SHOP = new Role("web/shop");
+    private static final List<Role> ROLES = List.of(SimCluster.OWNER, SHOP, new Role("nobody"));
     /** Takes all that is left, and may lose it. */
     private static final Role LOW = new Role("low");
 
@@ -50,9 +31,9 @@ public final class RandomWorld {
     private RandomWorld() {}
 
     /**
-     * Lives it to its end.
+     * Runs the simulation with this seed.
      *
-     * @throws AssertionError if an invariant does not hold; the text names the seed and tells what led there
+     * @throws AssertionError if an invariant does not hold; the message includes the seed and the trace
      */
     public static SimWorld live(long seed) {
         return live(seed, Optional.empty());
@@ -64,37 +45,10 @@ public final class RandomWorld {
     }
 
     private static SimWorld live(long seed, Optional<SnapshotAllocator> allocator) {
-        boolean quotas = seed % WORLDS_PER_QUOTAS == 2;
-        var cluster = new SimCluster(seed, 3)
-                .keepRunning("steady", quotas ? new Role("web/shop") : Role.DEFAULT, "run", Duration.ofDays(7))
-                .keepRunning("flaky", "exit 7 40")
-                .keepRunning("batch", "exit 0 20")
-                .keepRunning("brief", "run", Duration.ofSeconds(5))
-                .keepRunning("owner", new Role("web/eu"), "run", Duration.ofDays(7));
-        if (quotas) {
-            cluster.keepRunning("filler", LOW, "run", Duration.ofDays(7));
-        }
+        var features = Feature.drawnFrom(seed);
+        boolean quotas = features.contains(Feature.QUOTAS);
+        var cluster = cluster(seed, features);
         allocator.ifPresent(cluster::allocatedBy);
-        cluster.keepVolumes(VOLUMES_FOR);
-        if (seed % WORLDS_PER_FOLLOWER == WORLDS_PER_FOLLOWER - 1) {
-            cluster.withFollower();
-        }
-        if (seed % WORLDS_PER_OPERATOR == 1) {
-            cluster.withOperator("guest");
-        }
-        boolean choosy = seed % WORLDS_PER_CHOOSY == 3;
-        if (choosy) {
-            cluster.withChoosy().withOptimists();
-        }
-        if (seed % WORLDS_PER_AGENT_OPERATOR == 0) {
-            cluster.withAgentOperator();
-        }
-        if (seed % WORLDS_PER_HTTP == 1) {
-            cluster.withHttpScheduler(seed % 2 == 0 ? Encoding.JSON : Encoding.PROTOBUF);
-        }
-        if (seed % WORLDS_PER_IDLERS == 2) {
-            cluster.withIdlers();
-        }
         cluster.boot();
         var world = cluster.world();
         var weather = new Weather(cluster);
@@ -109,9 +63,7 @@ public final class RandomWorld {
             cluster.want("flaky", 3);
             cluster.http().ifPresent(scheduler -> {
                 scheduler.limit(Optional.of(TIME_TO_RUN));
-                if (!quotas) {
-                    scheduler.check();
-                }
+                scheduler.check();
                 scheduler.want(3);
             });
             cluster.want("brief", 2);
@@ -129,13 +81,17 @@ public final class RandomWorld {
                 if (quotas) {
                     decide(cluster);
                 }
-                cluster.want("steady", world.below(8));
+                if (quotas && world.chance(0.4)) {
+                    provokePreemption(cluster);
+                } else {
+                    cluster.want("steady", world.below(8));
+                }
                 cluster.want("batch", world.below(4));
             }
             weather.calm();
             cluster.run(Duration.ofSeconds(400));
             if (quotas) {
-                ROLES.forEach(role -> cluster.master().setQuotas(Map.of(role, Quota.NONE)));
+                ROLES.reversed().forEach(role -> cluster.master().setQuotas(Map.of(role, Quota.NONE)));
                 cluster.master().revokeToken("lost");
             }
             cluster.operator()
@@ -172,6 +128,42 @@ public final class RandomWorld {
             throw world.broken("The engines threw: " + stack(e));
         }
         return world;
+    }
+
+    private static SimCluster cluster(long seed, Set<Feature> features) {
+        var cluster = new SimCluster(seed, 3)
+                .keepRunning(
+                        "steady", features.contains(Feature.QUOTAS) ? SHOP : Role.DEFAULT, "run", Duration.ofDays(7))
+                .keepRunning("flaky", "exit 7 40")
+                .keepRunning("batch", "exit 0 20")
+                .keepRunning("brief", "run", Duration.ofSeconds(5))
+                .keepRunning("owner", new Role("web/eu"), "run", Duration.ofDays(7))
+                .keepVolumes(VOLUMES_FOR);
+        for (var feature : features) {
+            switch (feature) {
+                case FOLLOWER -> cluster.withFollower();
+                case PLUGIN_OPERATOR -> cluster.withOperator("guest");
+                case QUOTAS -> cluster.keepRunning("filler", LOW, "run", Duration.ofDays(7));
+                case CONSTRAINTS -> cluster.withChoosy();
+                case OPTIMISTIC_OFFERS -> cluster.withOptimists();
+                case AGENT_OPERATOR -> cluster.withAgentOperator();
+                case HTTP_SCHEDULER ->
+                    cluster.withHttpScheduler(cluster.world().chance(0.5) ? Encoding.JSON : Encoding.PROTOBUF);
+                case IDLE_FRAMEWORKS -> cluster.withIdlers();
+            }
+        }
+        return cluster;
+    }
+
+    /** Guarantees 'steady' more than it has in a full cluster. Random quotas alone rarely lead to preemption. */
+    private static void provokePreemption(SimCluster cluster) {
+        int tasks = (int) cluster.running("steady") + 1 + cluster.world().below(3);
+        var quota = new Quota(new TreeMap<>(Map.of(Resources.CPUS, new Scalar(500L * tasks))), new TreeMap<>());
+        var quotas = new TreeMap<Role, Quota>(Role.BY_TREE);
+        quotas.put(SimCluster.OWNER, quota);
+        quotas.put(SHOP, quota);
+        cluster.master().setQuotas(quotas);
+        cluster.want("steady", tasks);
     }
 
     private static void decide(SimCluster cluster) {

@@ -86,7 +86,7 @@ public final class SimCluster {
         invariants = new Invariants(world, master, agents);
         master.observe((epoch, turn) -> {
             invariants.released(turn);
-            agentOperator.ifPresent(one -> one.released(turn.after()));
+            agentOperator.ifPresent(one -> one.released(turn));
             follower.ifPresent(second -> second.released(epoch.term(), turn.number(), turn.after()));
         });
     }

@@ -123,7 +123,7 @@ public final class SimMaster {
 
     /** Called with each turn at its release. */
     void observe(BiConsumer<Epoch, Turn> observer) {
-        this.observer = observer;
+        this.observer = this.observer.andThen(observer);
     }
 
     /** What is released goes to this grid, too. */
@@ -202,7 +202,12 @@ public final class SimMaster {
         });
     }
 
+    Instant decidedAt(DurableChange.KillIntended kill) {
+        return codec.decidedAt(kill);
+    }
+
     void stallSync(Duration stall) {
+        world.trace("registry: the next sync stalls for %s", stall);
         world.reach("fault sync stalled");
         registry.ifPresent(running -> running.stallNextSync(stall));
     }

@@ -1,6 +1,8 @@
 package io.moorage.simulation;
 
 import io.moorage.api.PluginId;
+import io.moorage.engine.change.LiveChange.AgentNominated;
+import io.moorage.engine.turn.Turn;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,6 +15,7 @@ public final class Weather {
     public Weather(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
+        cluster.master().observe((epoch, turn) -> drainDuringPreemption(turn));
     }
 
     /** Blows from now on, one fault every few seconds, until {@link #calm}. */
@@ -126,6 +129,18 @@ public final class Weather {
                 nextOfAgentOperator(operator);
             }
         });
+    }
+
+    /** A preemption takes seconds, so a drain at a random time would almost never hit the same agent. */
+    private void drainDuringPreemption(Turn turn) {
+        var operator = cluster.agentOperator();
+        for (var change : turn.changes()) {
+            if (blowing && operator.isPresent() && change instanceof AgentNominated nominated && world.chance(0.4)) {
+                world.after(
+                        world.skewed(Duration.ZERO, Duration.ofSeconds(1)),
+                        () -> operator.get().drain(nominated.agentId()));
+            }
+        }
     }
 
     private void nextOfStream(SimHttpScheduler scheduler) {

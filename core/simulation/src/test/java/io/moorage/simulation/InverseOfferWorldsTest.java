@@ -3,7 +3,9 @@ package io.moorage.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.FrameworkId;
 import io.moorage.api.InverseOfferStatus;
+import io.moorage.engine.command.Command;
 import io.moorage.engine.state.InverseStanding;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -87,6 +89,32 @@ class InverseOfferWorldsTest {
                         .inverseOffers()
                         .all())
                 .isEmpty();
+    }
+
+    @Test
+    void shouldExpectNoRescindsAfterATeardown() {
+        // given
+        live();
+        operator.schedule(cluster.agents(), Duration.ofHours(1));
+        cluster.runUntil(
+                "an inverse offer is outstanding",
+                Duration.ofMinutes(1),
+                () -> !askedToLeave().isEmpty());
+        var framework = askedToLeave().getFirst();
+
+        // when: its scheduler keeps running, as it does for a moment when its plugin is removed
+        cluster.master().operate(ticket -> new Command.TearDownFramework(ticket, framework), () -> {});
+        cluster.run(Duration.ofSeconds(5));
+
+        // then
+        assertThat(askedToLeave()).doesNotContain(framework);
+    }
+
+    private List<FrameworkId> askedToLeave() {
+        return cluster.master().released().orElseThrow().live().inverseOffers().all().stream()
+                .filter(standing -> standing.outstanding().isPresent())
+                .map(InverseStanding::frameworkId)
+                .toList();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.engine.TestTier;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.link.ToAgent;
 import io.moorage.simulation.SimRegistry.Moment;
@@ -23,14 +24,17 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * The sequences of section 7 of the consistency rules that one master can show, with another that follows it. Each is a script over the production engines; it
  * holds over several seeds, and a bug seeded into an edge turns it red.
  */
+@Tag("simulation")
 class NamedSequencesTest {
-    private static final int SEEDS = 20;
+    private static final int SEEDS_MAX = 20;
+    private static final int SEEDS = TestTier.seeds(2, SEEDS_MAX);
     private static final PluginId APP = new PluginId("app");
     private static final PluginId GUEST = new PluginId("guest");
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -97,7 +101,7 @@ class NamedSequencesTest {
 
         void catchesItsBug() {
             assertThatThrownBy(() -> {
-                        for (long seed = 1; seed <= SEEDS; seed++) {
+                        for (long seed = 1; seed <= SEEDS_MAX; seed++) {
                             script.accept(new Script(cluster(seed).seed(bug).boot()));
                         }
                     })

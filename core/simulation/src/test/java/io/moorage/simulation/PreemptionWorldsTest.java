@@ -113,7 +113,8 @@ class PreemptionWorldsTest {
     private static Optional<String> brokenIf(UnaryOperator<Turn> otherwise, String about) {
         var invariant = new PreemptionInvariant(SimCluster.PREEMPT_AFTER);
         return LIFE.stream()
-                .flatMap(told -> invariant.brokenBy(otherwise.apply(told.turn()), told.at()).stream())
+                .flatMap(
+                        told -> invariant.brokenBy(otherwise.apply(told.turn()), told.at(), kill -> told.at()).stream())
                 .filter(sentence -> sentence.contains(about))
                 .findFirst();
     }
@@ -137,6 +138,29 @@ class PreemptionWorldsTest {
         assertThat(brokenIf(turn -> turn)).isEmpty();
         assertThat(LIFE)
                 .anyMatch(told -> !PreemptionInvariant.victims(told.turn()).isEmpty());
+    }
+
+    @Test
+    void shouldMeasureTheWaitBetweenPreemptionsFromDecisionToDecision() {
+        assertThat(preemptsTwiceInOneRelease(SimCluster.PREEMPT_AFTER)).isEmpty();
+        assertThat(preemptsTwiceInOneRelease(SimCluster.PREEMPT_AFTER.minusMillis(1))
+                        .orElseThrow())
+                .contains("and again at");
+    }
+
+    private static Optional<String> preemptsTwiceInOneRelease(Duration decidedApart) {
+        var earlier = LIFE.stream()
+                .takeWhile(told -> PreemptionInvariant.victims(told.turn()).isEmpty())
+                .toList();
+        var before = with(earlier.getLast().turn(), List.of());
+        var preemption = LIFE.get(earlier.size());
+        var released = preemption.at();
+        var invariant = new PreemptionInvariant(SimCluster.PREEMPT_AFTER);
+        for (var turn : List.of(before, preemption.turn(), before)) {
+            assertThat(invariant.brokenBy(turn, released, kill -> released.minus(decidedApart)))
+                    .isEmpty();
+        }
+        return invariant.brokenBy(preemption.turn(), released, kill -> released);
     }
 
     @Test

@@ -2,26 +2,38 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.engine.TestTier;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class RandomWorldsTest {
-    /** The seeds over which reach is judged: the same on every machine. */
-    private static final int FIXED_SEEDS = 40;
+    /** Chosen to cover every pair of features and all of {@link Reach#EXPECTED} with few worlds. */
+    private static final List<Long> FIXED_SEEDS = List.of(11L, 37L, 40L, 47L, 52L);
 
-    /**
-     * In these happened what is rare when they were last looked for, such as a preempted task. Any change of the engines may move it to another
-     * seed: then more are lived until all is reached, which takes longer.
-     */
-    private static final long[] RARE = {94};
+    /** How many seeds, counting from 1, run in addition. */
+    private static final int MORE_SEEDS = TestTier.seeds(0, 40);
 
-    private static final int MORE_AT_ONCE = 8;
     private static final int SEEDS_MAX = 240;
-
     private static final Duration SEEDS_BUDGET = Duration.ofSeconds(20);
+
+    @Test
+    void shouldCombineEveryPairOfFeaturesInTheFixedSeeds() {
+        var drawn = FIXED_SEEDS.stream().map(Feature::drawnFrom).toList();
+        for (var one : Feature.values()) {
+            assertThat(drawn).as("a world without %s", one).anyMatch(features -> !features.contains(one));
+            for (var other : Feature.values()) {
+                assertThat(drawn)
+                        .as("a world with %s and %s", one, other)
+                        .anyMatch(features -> features.contains(one) && features.contains(other));
+            }
+        }
+    }
 
     @Test
     void shouldKeepItsInvariantsInEveryWorldAndReachWhatItIsMeantToReach() {
@@ -29,12 +41,21 @@ class RandomWorldsTest {
         Set<String> reached = ConcurrentHashMap.newKeySet();
 
         // when
-        live(LongStream.concat(LongStream.rangeClosed(1, FIXED_SEEDS), LongStream.of(RARE)), reached);
-        for (long seed = FIXED_SEEDS + 1;
-                seed < SEEDS_MAX && !reached.containsAll(Reach.EXPECTED);
-                seed += MORE_AT_ONCE) {
-            System.out.printf("Seeds from %d on are lived, too: the rare ones are others now.%n", seed);
-            live(LongStream.range(seed, seed + MORE_AT_ONCE), reached);
+        live(FIXED_SEEDS.stream().mapToLong(Long::longValue), reached);
+
+        // then
+        assertThat(reached)
+                .as("the fixed seeds preempt during a drain")
+                .containsAnyOf("preemption while an agent is DRAINING", "drain of an agent with a preemption victim");
+
+        // when: a change to the engines can move a rare event to another seed
+        live(LongStream.rangeClosed(1, MORE_SEEDS), reached);
+        for (long seed = MORE_SEEDS + 1L; seed < SEEDS_MAX && !reached.containsAll(Reach.EXPECTED); seed++) {
+            var missing = Reach.EXPECTED.stream()
+                    .filter(event -> !reached.contains(event))
+                    .toList();
+            System.out.printf("Also running seed %d to reach %s. Update FIXED_SEEDS to save time.%n", seed, missing);
+            live(LongStream.of(seed), reached);
         }
 
         // then
@@ -46,29 +67,28 @@ class RandomWorldsTest {
                 .forEach(seed -> reached.addAll(RandomWorld.live(seed).reached().keySet()));
     }
 
+    /** The default tier is repeatable: without {@code --seeds}, it runs only seed 0. */
     @Test
     void shouldKeepItsInvariantsInFreshWorlds() {
         // given
-        long wanted = Long.getLong("moorage.simulation.seeds", 0);
-        long base = System.nanoTime();
-        long end = base + SEEDS_BUDGET.toNanos();
-        long lived = 0;
+        long requested = Long.getLong("moorage.simulation.seeds", 0);
+        long start = System.nanoTime();
+        long first = TestTier.FULL || requested > 0 ? start : 0;
+        long budgetNanos = TestTier.FULL ? SEEDS_BUDGET.toNanos() : 0;
+        long count = 0;
 
-        // when, then
-        while (wanted > 0 ? lived < wanted : System.nanoTime() < end) {
-            RandomWorld.live(base + lived++);
-        }
-        System.out.printf(
-                "%d fresh worlds lived, 10 minutes of faults each, in %.1f s%n",
-                lived, (System.nanoTime() - base) / 1e9);
-        assertThat(lived).isPositive();
+        // when, then: a violated invariant throws
+        do {
+            RandomWorld.live(first + count++);
+        } while (requested > 0 ? count < requested : System.nanoTime() - start < budgetNanos);
+        System.out.printf("Ran %d random worlds in %.1f s%n", count, (System.nanoTime() - start) / 1e9);
     }
 
     /** Give the seed of a failure text to see it again: {@code -Dmoorage.simulation.seed=N}. */
     @Test
     void shouldLiveTheSameLifeTwice() {
         // given
-        long seed = Long.getLong("moorage.simulation.seed", 1);
+        long seed = Long.getLong("moorage.simulation.seed", 38);
 
         // when
         var once = RandomWorld.live(seed);
