@@ -255,15 +255,14 @@ public final class AgentOperator {
         maintenance.released(state);
         confirmed.forEach((id, promise) -> {
             if (state.decided().agent(id).filter(promise::kept).isEmpty()) {
-                throw world.broken("I3: it was confirmed that agent '%s' is %s, and now it is not."
+                throw world.broken("I3: agent '%s' is no longer %s, although the master confirmed it."
                         .formatted(id.value(), promise));
             }
         });
         kept.forEach((volume, id) -> {
             var agent = state.decided().agent(id).filter(known -> !known.gone());
             if (agent.isPresent() && !agent.get().converted().contains(Resources.NONE.with(volume))) {
-                throw world.broken("I3: it was confirmed that agent '%s' has the volume %s, and now it has not."
-                        .formatted(id.value(), volume));
+                throw world.broken("I3: agent '%s' lost the confirmed volume %s.".formatted(id.value(), volume));
             }
         });
         state.live()
@@ -273,7 +272,7 @@ public final class AgentOperator {
                         .agent(offer.agentId())
                         .flatMap(AdmittedAgent::withheld)
                         .ifPresent(why -> {
-                            throw world.broken("I2: an offer is made of an agent that is not to be offered: " + why);
+                            throw world.broken("I2: a withheld agent was offered: " + why);
                         }));
         agents.forEach(agent -> agent.agentId()
                 .flatMap(state.decided()::agent)
@@ -282,7 +281,7 @@ public final class AgentOperator {
                         .isPresent())
                 .filter(known -> !agent.host().running().isEmpty())
                 .ifPresent(known -> {
-                    throw world.broken("Agent '%s' is drained and runs %s."
+                    throw world.broken("Agent '%s' is drained but still runs %s."
                             .formatted(known.id().value(), agent.host().running()));
                 }));
     }

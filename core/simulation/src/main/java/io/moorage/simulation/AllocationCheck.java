@@ -32,7 +32,7 @@ final class AllocationCheck {
     void lookAtLast(Leadership current) {
         var problems = current.allocationProblems();
         if (!problems.isEmpty()) {
-            throw world.broken("I2: what offers are decided on is not the state: %s".formatted(problems));
+            throw world.broken("I2: the allocation index differs from the cluster state: %s".formatted(problems));
         }
     }
 }

@@ -50,7 +50,7 @@ final class CompletionInvariant {
                     .filter(since -> !since.plus(PATIENCE).isAfter(world.now()))
                     .isPresent();
             if (hadTime) {
-                throw world.broken("Task '%s' was to end by %s and runs."
+                throw world.broken("Task '%s' is still running after its deadline %s."
                         .formatted(config.task().taskId().value(), end));
             }
             world.after(PATIENCE, () -> lookAt(config, end));

@@ -75,7 +75,7 @@ final class CountingCodec implements ChangeCodec {
         if (known.isPresent()
                 && world.reachClosely("turn replayed")
                 && !known.get().equals(read)) {
-            throw world.broken("I3: a leader keeps %s, and whoever follows it reads otherwise.".formatted(changes));
+            throw world.broken("I3: replaying %s produces a state that differs from the leader's.".formatted(changes));
         }
         return known.orElse(read);
     }

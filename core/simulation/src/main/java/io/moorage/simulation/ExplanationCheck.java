@@ -57,7 +57,7 @@ final class ExplanationCheck {
         for (var refusal : explained.refusals()) {
             world.reach("explained by " + refusal.rule());
             if (refusal.rule().equals("not-looked-at")) {
-                throw world.broken("I2: nobody says why '%s' is not offered what is free: %s"
+                throw world.broken("I2: no rule explains why '%s' is not offered free resources: %s"
                         .formatted(explained.claimant(), refusal.agents().examples()));
             }
         }
@@ -85,7 +85,7 @@ final class ExplanationCheck {
         expected.values().removeIf(count -> count == 0);
         if (!made.equals(expected)) {
             throw world.broken(
-                    "I2: it was said that these are offered something: %s. These were: %s.".formatted(expected, made));
+                    "I2: explain predicted the offers %s, but the offer cycle made %s.".formatted(expected, made));
         }
     }
 }

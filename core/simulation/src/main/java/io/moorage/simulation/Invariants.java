@@ -72,7 +72,8 @@ final class Invariants {
             }
             var all = agent.info().resources().flattened();
             if (!all.contains(used.flattened())) { // a volume that is shared counts once
-                throw world.broken("I2: %s runs tasks of %s, but has %s.".formatted(agent.name(), used, all));
+                throw world.broken(
+                        "I2: %s runs tasks that use %s, but has only %s.".formatted(agent.name(), used, all));
             }
         }
     }
@@ -103,7 +104,7 @@ final class Invariants {
         Set<AgentId> touched = new HashSet<>();
         for (var offer : offers) {
             if (!offer.resources().allocatableTo(offer.role()).equals(offer.resources())) {
-                throw world.broken("I2: an offer to role '%s' has %s."
+                throw world.broken("I2: an offer to role '%s' includes resources reserved for another role: %s."
                         .formatted(offer.role().value(), offer.resources()));
             }
             touched.add(offer.agentId());
@@ -139,7 +140,7 @@ final class Invariants {
         confirmed.forEach((plugin, wanted) -> {
             var kept = decided.plugin(plugin).entries().get(KeepRunning.WANTED);
             if (kept == null) {
-                throw world.broken("I3: what '%s' confirmed is gone.".formatted(plugin.value()));
+                throw world.broken("I3: the state that plugin '%s' confirmed was lost.".formatted(plugin.value()));
             }
         });
     }
@@ -153,7 +154,7 @@ final class Invariants {
                 .info()
                 .resources();
         if (!agent.info().resources().flattened().equals(configured.flattened())) {
-            throw world.broken("I2: agent '%s' is configured with %s and has %s."
+            throw world.broken("I2: agent '%s' is configured with %s, but the master records %s."
                     .formatted(agent.id().value(), configured, agent.info().resources()));
         }
     }
@@ -172,7 +173,7 @@ final class Invariants {
                     .flatMap(volume -> volume.kind().disk().flatMap(Disk::persistence).stream())
                     .anyMatch(persistence -> persistence.id().equals(id));
             if (!there) {
-                throw world.broken("I3: volume '%s' of agent '%s' is gone.".formatted(id, agent.toUtf8()));
+                throw world.broken("I3: volume '%s' of agent '%s' was lost.".formatted(id, agent.toUtf8()));
             }
         });
     }
@@ -186,7 +187,7 @@ final class Invariants {
                     .map(known -> VolumeLayout.volumes(agent.workDir(), known.converted()))
                     .orElse(List.of());
             if (!agent.host().volumes().equals(Set.copyOf(wanted))) {
-                return Optional.of("%s has the volumes %s, decided are %s"
+                return Optional.of("%s has the volumes %s, but the registry lists %s"
                         .formatted(agent.name(), agent.host().volumes(), wanted));
             }
         }
@@ -197,7 +198,7 @@ final class Invariants {
     private void requireOwn(LiveTask task) {
         var held = task.info().resources();
         if (!held.allocatableTo(task.role()).equals(held)) {
-            throw world.broken("I2: task '%s' of role '%s' holds %s."
+            throw world.broken("I2: task '%s' of role '%s' uses resources reserved for another role: %s."
                     .formatted(task.key().taskId().value(), task.role().value(), held));
         }
     }
@@ -206,7 +207,8 @@ final class Invariants {
     void confirmed(PluginId plugin, int count) {
         var image = master.image().decided().plugin(plugin).entries().get(KeepRunning.WANTED);
         if (image == null) {
-            throw world.broken("I3: '%s' answered %d before it was committed.".formatted(plugin.value(), count));
+            throw world.broken("I3: plugin '%s' confirmed %d tasks before the change was committed."
+                    .formatted(plugin.value(), count));
         }
         confirmed.put(plugin, Integer.toString(count));
     }
@@ -215,7 +217,7 @@ final class Invariants {
     Optional<String> disagreement(Set<PluginId> plugins) {
         var released = master.released();
         if (released.isEmpty()) {
-            return Optional.of("nobody leads");
+            return Optional.of("there is no leader");
         }
         var state = released.get();
         Set<String> kernels = new TreeSet<>();
@@ -264,30 +266,31 @@ final class Invariants {
             return stray;
         }
         if (!kernels.equals(agentViews)) {
-            return Optional.of("kernels run %s, agents say %s".formatted(kernels, agentViews));
+            return Optional.of("the hosts run %s, but the agents report %s".formatted(kernels, agentViews));
         }
         if (!kernels.equals(masterView)) {
-            return Optional.of("kernels run %s, the master says %s".formatted(kernels, masterView));
+            return Optional.of("the hosts run %s, but the master reports %s".formatted(kernels, masterView));
         }
         kernels.removeIf(task -> plugins.stream().noneMatch(plugin -> task.startsWith(plugin.value() + ".")));
         if (!kernels.equals(frameworks)) {
-            return Optional.of("kernels run %s, frameworks say %s".formatted(kernels, frameworks));
+            return Optional.of("the hosts run %s, but the frameworks report %s".formatted(kernels, frameworks));
         }
         if (!state.live().awaited().isEmpty()) {
-            return Optional.of("agents are awaited: " + state.live().awaited().keySet());
+            return Optional.of(
+                    "agents have not reregistered: " + state.live().awaited().keySet());
         }
         var unheard = state.decided().frameworks().values().stream()
                 .filter(framework -> !framework.operations().isEmpty())
                 .findFirst();
         if (unheard.isPresent()) {
-            return Optional.of("'%s' has not acknowledged what became of %s"
+            return Optional.of("'%s' has not acknowledged the status of operations %s"
                     .formatted(unheard.get().info().name(), unheard.get().operations()));
         }
         var owed = state.decided().killIntents().values().stream()
                 .filter(intent -> !lost(state, intent))
                 .toList();
         if (!owed.isEmpty()) {
-            return Optional.of("kills are not settled: " + owed);
+            return Optional.of("kills are still pending: " + owed);
         }
         return Optional.empty();
     }

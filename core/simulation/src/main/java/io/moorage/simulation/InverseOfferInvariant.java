@@ -39,13 +39,13 @@ final class InverseOfferInvariant {
         }
         if (event instanceof SchedulerEvent.RescindInverseOffer rescind
                 && open.remove(rescind.inverseOfferId()) == null) {
-            return Optional.of("I15: inverse offer '%s' is rescinded, and was not made."
+            return Optional.of("I15: inverse offer '%s' was rescinded but never sent."
                     .formatted(rescind.inverseOfferId().value()));
         }
         if (event instanceof SchedulerEvent.InverseOffers asked) {
             for (var offer : asked.inverseOffers()) {
                 if (open.put(offer.id(), offer.agentId()) != null) {
-                    return Optional.of("I15: inverse offer '%s' is made twice."
+                    return Optional.of("I15: inverse offer '%s' was sent twice."
                             .formatted(offer.id().value()));
                 }
             }
@@ -73,7 +73,7 @@ final class InverseOfferInvariant {
             open.entrySet()
                     .removeIf(heard -> !outstanding.containsKey(heard.getKey()) && answered.contains(heard.getValue()));
             if (!open.equals(outstanding)) {
-                return Optional.of("I15: %s has heard the inverse offers %s, and these are outstanding: %s."
+                return Optional.of("I15: %s holds the inverse offers %s, but the master lists %s as outstanding."
                         .formatted(incarnation, open, outstanding));
             }
         }
@@ -115,7 +115,7 @@ final class InverseOfferInvariant {
                 .filter(framework -> !isAsked(state, agent.id(), framework, now))
                 .findFirst()
                 .map(framework ->
-                        "I15: '%s' runs something on '%s', which is to be maintained, and is not asked to leave."
+                        "I15: framework '%s' has tasks on agent '%s', which is scheduled for maintenance, but received no inverse offer."
                                 .formatted(framework.value(), agent.id().value()));
     }
 

@@ -123,7 +123,7 @@ public final class MaintenanceOperator {
         for (var machine : confirmed) {
             if (maintenance.mode(machine) != MachineMode.DOWN) {
                 throw world.broken(
-                        "I3: it was confirmed that machine '%s' is down, and now it is not.".formatted(machine));
+                        "I3: machine '%s' is no longer down, although the master confirmed it.".formatted(machine));
             }
         }
         for (var agent : agents) {
@@ -136,7 +136,7 @@ public final class MaintenanceOperator {
         var live = state.agent(id);
         if (live.flatMap(known -> state.decided().maintenance().downMachineOf(known.info()))
                 .isPresent()) {
-            throw world.broken("Agent '%s' is here, and its machine is down.".formatted(id.value()));
+            throw world.broken("Agent '%s' is registered although its machine is down.".formatted(id.value()));
         }
         if (standing.filter(Standing.DOWN::equals).isPresent()) {
             over.computeIfAbsent(id, known -> Set.copyOf(agent.host().running()));
@@ -144,8 +144,8 @@ public final class MaintenanceOperator {
             var told = new HashSet<>(over.remove(id));
             told.retainAll(agent.host().running());
             if (!told.isEmpty()) {
-                throw world.broken(
-                        "Agent '%s' is taken back and runs %s, which was told to be over.".formatted(id.value(), told));
+                throw world.broken("Agent '%s' reregistered with %s, which was already reported as terminal."
+                        .formatted(id.value(), told));
             }
         }
     }

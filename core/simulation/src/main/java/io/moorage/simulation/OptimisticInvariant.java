@@ -37,7 +37,7 @@ final class OptimisticInvariant {
         return shared.stream()
                 .flatMap(offer -> offer.offeredTo()
                         .filter(id -> !shares(turn.after(), id, offer))
-                        .map(id -> "I16: offer '%s' is shared with '%s', which may not share it."
+                        .map(id -> "I16: offer '%s' is shared with '%s', which is not eligible for it."
                                 .formatted(offer.id().value(), id.value())))
                 .findFirst()
                 .or(() -> earlier.flatMap(state -> untold(state, sharedBefore, turn)))
@@ -70,7 +70,7 @@ final class OptimisticInvariant {
         return shared.stream()
                 .filter(offer -> turn.after().live().offers().find(offer.id()).isEmpty())
                 .filter(offer -> untold(before, turn, offer) > 1)
-                .map(offer -> "I16: offer '%s' ended, and not all that shared it were told."
+                .map(offer -> "I16: offer '%s' ended, but not every framework sharing it was notified."
                         .formatted(offer.id().value()))
                 .findFirst();
     }
@@ -121,7 +121,7 @@ final class OptimisticInvariant {
         }
         return fresh.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty())
-                .map(entry -> "I16: offer '%s' is shared with '%s', which did not hear of it."
+                .map(entry -> "I16: offer '%s' is shared with '%s', which did not receive it."
                         .formatted(
                                 entry.getKey().value(),
                                 entry.getValue().iterator().next().value()))
@@ -137,7 +137,7 @@ final class OptimisticInvariant {
                     .filter(id -> !told(turn, offer).contains(id) && !declined(turn, offer, id))
                     .findFirst();
             if (gone.isPresent()) {
-                return Optional.of("I16: offer '%s' is not shared with '%s' any more, which was not told."
+                return Optional.of("I16: offer '%s' is no longer shared with '%s', which was not notified."
                         .formatted(offer.id().value(), gone.get().value()));
             }
         }

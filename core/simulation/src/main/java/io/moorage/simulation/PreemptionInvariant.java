@@ -104,7 +104,7 @@ final class PreemptionInvariant {
             for (var agent : column.agents()) {
                 var keptFor = kept.get(agent);
                 if (keptFor != null && !column.claimant().role().within(keptFor.role())) {
-                    return Optional.of("I14: agent '%s' is kept for role '%s' and offered to role '%s'."
+                    return Optional.of("I14: agent '%s' is held for role '%s' but was offered to role '%s'."
                             .formatted(
                                     agent.value(),
                                     keptFor.role().value(),
@@ -118,7 +118,7 @@ final class PreemptionInvariant {
     private Optional<String> keptTooLong(Instant now) {
         return kept.entrySet().stream()
                 .filter(entry -> entry.getValue().since().plus(KEPT_MAX).isBefore(now))
-                .map(entry -> "I14: agent '%s' is kept for role '%s' since %s."
+                .map(entry -> "I14: agent '%s' has been held too long for role '%s', since %s."
                         .formatted(
                                 entry.getKey().value(),
                                 entry.getValue().role().value(),
@@ -152,10 +152,11 @@ final class PreemptionInvariant {
             var last = rounds.put(role, now);
             if (last != null && last.plus(preemptAfter).isAfter(now)) {
                 return Optional.of(
-                        "I14: tasks are ended for role '%s' at %s and again at %s.".formatted(role.value(), last, now));
+                        "I14: tasks were preempted for role '%s' at %s and again at %s, before the preemption delay expired."
+                                .formatted(role.value(), last, now));
             }
             if (lacks().isEmpty()) {
-                return Optional.of("I14: role '%s' has what it is guaranteed, and tasks are ended for it."
+                return Optional.of("I14: role '%s' already has its guarantee, but tasks were preempted for it."
                         .formatted(role.value()));
             }
             return victims.stream()
@@ -176,7 +177,7 @@ final class PreemptionInvariant {
                     || "true".equals(task.info().labels().get(RolePriority.PREEMPTIBLE_LABEL));
             return lower && preemptible
                     ? Optional.empty()
-                    : Optional.of("I14: task '%s' of role '%s' (%s) is ended for role '%s' (%s)."
+                    : Optional.of("I14: task '%s' of role '%s' (%s) must not be preempted for role '%s' (%s)."
                             .formatted(
                                     task.key().taskId().value(),
                                     task.role().value(),
@@ -238,7 +239,7 @@ final class PreemptionInvariant {
             boolean enough = covers(room, lacks);
             return victims.stream()
                     .filter(task -> enough && covers(all.minusUpTo(counted(List.of(task))), lacks))
-                    .map(task -> "I14: task '%s' is ended for role '%s' and could be spared."
+                    .map(task -> "I14: task '%s' was preempted for role '%s' unnecessarily."
                             .formatted(task.key().taskId().value(), role.value()))
                     .findFirst();
         }

@@ -82,7 +82,7 @@ final class QuotaInvariant {
         return guaranteed(quotas).stream()
                 .filter(resource ->
                         missing(quotas, after, holds, resource) > Math.max(0, missing(quotas, before, held, resource)))
-                .map(resource -> "I7: offers leave %s thousandths of '%s' less than is promised."
+                .map(resource -> "I7: offers leave %s thousandths of '%s' less than the quota guarantees need."
                         .formatted(missing(quotas, after, holds, resource), resource))
                 .findFirst();
     }

@@ -117,15 +117,16 @@ public final class RandomWorld {
             cluster.want("rash", 1);
             cluster.converge(Duration.ofMinutes(30));
             if (cluster.running("guest") > 0) {
-                throw world.broken("The plugin 'guest' was removed and its tasks run.");
+                throw world.broken("The plugin 'guest' was removed, but its tasks are still running.");
             }
-            cluster.runUntil("the follower has what the leader has", Duration.ofMinutes(1), cluster::followed);
+            cluster.runUntil("the follower has caught up with the leader", Duration.ofMinutes(1), cluster::followed);
             long running = cluster.running("steady");
             if (running != 5) {
-                throw world.broken("Healed, 5 of 'steady' are wanted and %d run.".formatted(running));
+                throw world.broken(
+                        "Expected 5 running tasks of 'steady' after recovery, but found %d.".formatted(running));
             }
         } catch (RuntimeException e) {
-            throw world.broken("The engines threw: " + stack(e));
+            throw world.broken("The simulation threw an exception: " + stack(e));
         }
         return world;
     }

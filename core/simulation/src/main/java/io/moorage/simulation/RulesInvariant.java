@@ -21,21 +21,22 @@ record RulesInvariant(OfferRules rules) {
         var framework = state.live().framework(offer.frameworkId());
         var agent = state.agent(offer.agentId());
         if (framework.isEmpty() || agent.isEmpty()) {
-            return Optional.of("I13: offer '%s' is of '%s' to '%s', and one of these is not there."
-                    .formatted(
-                            offer.id().value(),
-                            offer.agentId().value(),
-                            offer.frameworkId().value()));
+            return Optional.of(
+                    "I13: offer '%s' refers to agent '%s' and framework '%s', but one of them does not exist."
+                            .formatted(
+                                    offer.id().value(),
+                                    offer.agentId().value(),
+                                    offer.frameworkId().value()));
         }
         var info = framework.get().info();
         var host = agent.get().info();
         var slice = info.offerTerms(offer.role()).slice();
         if (slice.isPresent() && !isSlice(slice.get(), state, offer)) {
-            return Optional.of("I13: '%s' wants %s, and is offered %s among others."
-                    .formatted(info.name(), slice.get(), offer.resources()));
+            return Optional.of(
+                    "I13: '%s' wants %s, but was offered %s.".formatted(info.name(), slice.get(), offer.resources()));
         }
         if (!offer.resources().knownTo(info.capabilities()).equals(offer.resources())) {
-            return Optional.of("I13: '%s' is offered %s, and does not know what is revocable or shared."
+            return Optional.of("I13: '%s' was offered %s, but lacks the capability for revocable or shared resources."
                     .formatted(info.name(), offer.resources()));
         }
         return rules.refusal(info, offer.role(), host)

@@ -197,7 +197,7 @@ public final class SimAgent implements SimLink.End {
                 pause = toAgent instanceof ToAgent.Registered ? PAUSE_MIN : pause;
                 handle(new AgentInput.FromMaster(link.id(), epoch, toAgent));
             } else {
-                throw world.broken("An agent received " + message);
+                throw world.broken("An agent received an unexpected message: " + message);
             }
         }
     }
@@ -262,7 +262,7 @@ public final class SimAgent implements SimLink.End {
     private void requireNoLaunch(List<AgentOutput> outputs) {
         for (var output : outputs) {
             if (output instanceof AgentOutput.Launch launch) {
-                throw world.broken("%s knows that it drains or is gone, and starts '%s'."
+                throw world.broken("Agent %s is draining or gone, but started task '%s'."
                         .formatted(name, launch.config().task().taskId().value()));
             }
         }
@@ -271,9 +271,10 @@ public final class SimAgent implements SimLink.End {
     /** One that is gone ends; its host comes back empty some time later, as a new agent. */
     private void end(String sentence) {
         if (!image().gone() || !host.running().isEmpty()) {
-            throw world.broken("Agent %s was told to end and runs %s: %s".formatted(name, host.running(), sentence));
+            throw world.broken(
+                    "Agent %s was shut down but still runs %s: %s".formatted(name, host.running(), sentence));
         }
-        world.trace("agent %s: ends for ever", name);
+        world.trace("agent %s: shuts down permanently", name);
         world.reach("agent ended, gone");
         stop();
         journal = new SimLog<>();

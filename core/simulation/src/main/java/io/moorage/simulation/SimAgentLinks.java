@@ -94,7 +94,7 @@ final class SimAgentLinks implements SimLink.End {
             return;
         }
         if (!(frame.message() instanceof ToMaster message)) {
-            throw world.broken("A master received " + frame.message());
+            throw world.broken("A master received an unexpected message: " + frame.message());
         }
         var agentId = agents.get(link.id());
         switch (message) {
@@ -102,7 +102,7 @@ final class SimAgentLinks implements SimLink.End {
                 send(leading.get().orElseThrow(), link.id(), new ToAgent.Leading("sim", Capabilities.MASTER));
             case ToMaster.Register register -> {
                 RegistrationCheck.problem(register).ifPresent(problem -> {
-                    throw world.broken("An agent like any other would be refused for ever: " + problem);
+                    throw world.broken("A valid agent would be rejected permanently: " + problem);
                 });
                 // Each host has a certificate for its own name.
                 loop.accept(new Command.RegisterAgent(
@@ -124,7 +124,7 @@ final class SimAgentLinks implements SimLink.End {
 
     private void fromAgent(@Nullable AgentId agentId, Function<AgentId, Command> command) {
         if (agentId == null) {
-            throw world.broken("An agent spoke before it was registered.");
+            throw world.broken("An agent sent a message before it was registered.");
         }
         loop.accept(command.apply(agentId));
     }

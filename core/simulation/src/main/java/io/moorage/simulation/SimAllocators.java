@@ -71,7 +71,8 @@ final class SimAllocators {
         var plan = one.plan(snapshot);
         var mistakes = PlanDraft.mistakes(snapshot, plan);
         if (!mistakes.isEmpty()) {
-            throw world.broken("I2: a plan breaks rules of its own snapshot: %s".formatted(mistakes));
+            throw world.broken(
+                    "I2: an allocation plan is invalid for the snapshot it was based on: %s".formatted(mistakes));
         }
         return plan;
     }

@@ -289,7 +289,7 @@ public final class SimCluster {
             plugin.request(
                     new Request("POST", "/" + name, Map.of(), Map.of(), Blob.utf8(Integer.toString(count))),
                     response -> {
-                        world.trace("client: is told %d of %s", count, name);
+                        world.trace("client: receives confirmation for %d of %s", count, name);
                         confirmed.put(id, count);
                         invariants.confirmed(id, count);
                     });
@@ -313,7 +313,7 @@ public final class SimCluster {
         var until = world.now().plus(within);
         while (!condition.getAsBoolean()) {
             if (!world.step(until)) {
-                throw world.broken("Not within %s: %s.".formatted(within, what));
+                throw world.broken("Timed out after %s waiting for this condition: %s.".formatted(within, what));
             }
             invariants.check();
         }
@@ -353,7 +353,7 @@ public final class SimCluster {
     private void awaitAgreement(Instant until, Duration within) {
         for (var apart = disagreement(); apart.isPresent(); apart = disagreement()) {
             if (!world.step(until)) {
-                throw world.broken("I9: not within %s do all views agree: %s.".formatted(within, apart.get()));
+                throw world.broken("I9: the cluster did not converge within %s: %s.".formatted(within, apart.get()));
             }
             invariants.check();
         }
@@ -368,7 +368,7 @@ public final class SimCluster {
         boolean same = scheduler.tasks().size() == scheduler.wanted() && running == scheduler.wanted();
         return same && scheduler.subscribed()
                 ? Optional.empty()
-                : Optional.of("%s wants %d, knows %s and %d run"
+                : Optional.of("%s wants %d tasks and tracks %s, but %d are running"
                         .formatted(scheduler.name(), scheduler.wanted(), scheduler.tasks(), running));
     }
 }

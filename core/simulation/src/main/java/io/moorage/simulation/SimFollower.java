@@ -80,8 +80,9 @@ public final class SimFollower {
         }
         var leaders = released.get(new Place(copy.term(), copy.sequence()));
         if (!copy.state().equals(leaders)) {
-            throw world.broken("The copy at turn %d of term %d is not what the leader released:\n%s\ninstead of\n%s"
-                    .formatted(copy.sequence(), copy.term(), copy.state(), leaders));
+            throw world.broken(
+                    "The follower's state at turn %d of term %d differs from the leader's:\n%s\ninstead of\n%s"
+                            .formatted(copy.sequence(), copy.term(), copy.state(), leaders));
         }
     }
 

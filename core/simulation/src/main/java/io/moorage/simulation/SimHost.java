@@ -112,7 +112,7 @@ public final class SimHost {
             if (process == null || (skipsTokenSearch && !process.told)) {
                 world.reach("container never ran");
                 tell(new ContainerEvent.Failed(
-                        config.containerId(), "It never ran: the agent died before its launch."));
+                        config.containerId(), "The task never ran: the agent crashed before launching it."));
             } else {
                 world.reach("container adopted");
                 tell(new ContainerEvent.Started(config.containerId(), process.pid, ""));

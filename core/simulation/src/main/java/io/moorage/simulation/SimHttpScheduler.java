@@ -314,7 +314,7 @@ final class SimHttpScheduler {
         try {
             return CODEC.decode(from, bytes, SCHEMA.message(schema));
         } catch (WireException e) {
-            throw world.broken("A message of the scheduler API does not survive its bytes: " + e.getMessage());
+            throw world.broken("A message of the scheduler API failed an encoding round trip: " + e.getMessage());
         }
     }
 

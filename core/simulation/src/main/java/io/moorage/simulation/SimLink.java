@@ -110,7 +110,7 @@ public final class SimLink {
         try {
             return CODEC.decode(CODEC.encode(frame));
         } catch (CodecException e) {
-            throw world.broken("A frame of ours cannot be read: " + e.getMessage());
+            throw world.broken("Cannot decode a link frame: " + e.getMessage());
         }
     }
 
@@ -127,7 +127,7 @@ public final class SimLink {
                 close();
                 closeSide(side);
             }
-            case CLOSE_VERSION -> throw world.broken("A frame of ours has another version.");
+            case CLOSE_VERSION -> throw world.broken("A link frame has an unexpected version.");
         }
     }
 

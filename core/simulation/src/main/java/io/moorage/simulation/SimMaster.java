@@ -163,7 +163,7 @@ public final class SimMaster {
 
             @Override
             public void failed(String sentence, Throwable cause) {
-                throw world.broken("The simulated registry never fails: " + sentence);
+                throw world.broken("The simulated registry failed unexpectedly: " + sentence);
             }
         });
     }
@@ -350,7 +350,7 @@ public final class SimMaster {
     }
 
     private void endLeadership(String reason) {
-        world.trace("master: leads no more: %s", reason);
+        world.trace("master: loses leadership: %s", reason);
         leadership.ifPresent(current -> current.end(reason));
         forgetLeadership();
     }
@@ -681,7 +681,7 @@ public final class SimMaster {
                 world.trace("master: confirms %s", confirm.ticket());
                 Optional.ofNullable(confirmations.remove(confirm.ticket())).ifPresent(Runnable::run);
             }
-            case Effect.Refuse refuse -> world.trace("master: refuses: %s", refuse.sentence());
+            case Effect.Refuse refuse -> world.trace("master: rejects a call: %s", refuse.sentence());
             case Effect.Note note -> world.trace("master: %s", note.sentence());
             case Effect.PlanJudged plan -> allocators.judged(plan);
             case Effect.OperationJudged judged -> judged(judged);

@@ -102,7 +102,7 @@ public final class SimOperator {
         if (wanted.map(WantedPlugin::standing).equals(Optional.of(Standing.REMOVED))) {
             removed = true;
         } else if (wanted.isPresent() && removed) {
-            throw world.broken("Plugin '%s' was removed and came back.".formatted(id.value()));
+            throw world.broken("Plugin '%s' reappeared after it was removed.".formatted(id.value()));
         }
     }
 

@@ -139,7 +139,7 @@ public final class SimPlugin {
                 send(closely ? BATCHES.decode(BATCHES.encode(batch)) : batch);
             }
         } catch (CodecException e) {
-            throw world.broken("A message of the scheduler SPI does not survive its bytes: " + e.getMessage());
+            throw world.broken("A message of the scheduler SPI failed an encoding round trip: " + e.getMessage());
         }
     }
 

@@ -74,7 +74,7 @@ public final class SimRegistry implements Registry {
     @Override
     public void start(CommittedImage image, RegistryListener listener) {
         if (this.listener.isPresent()) {
-            throw new IllegalStateException("A registry is started once; open another one.");
+            throw new IllegalStateException("The registry was already started; open another one.");
         }
         this.image = Optional.of(image);
         this.listener = Optional.of(listener);
@@ -158,7 +158,7 @@ public final class SimRegistry implements Registry {
     private boolean struck(Moment moment) {
         var action = hooks.remove(moment);
         if (action != null) {
-            world.trace("script: strikes when a command is %s", moment);
+            world.trace("script: injects a fault when a command is %s", moment);
             action.run();
         }
         return action != null && closed;
@@ -184,7 +184,7 @@ public final class SimRegistry implements Registry {
             world.trace("registry: deposed in term %d", epoch.term());
             leading = Optional.empty();
             if (inFlight.isPresent()) {
-                answer(new AppendResult.Unknown("Deposed while the command was under way."));
+                answer(new AppendResult.Unknown("Leadership was lost while the command was in flight."));
             }
             listener.orElseThrow().notLeading(epoch);
             elect(world.between(Duration.ofMillis(50), Duration.ofSeconds(2)));

@@ -53,7 +53,7 @@ final class SimStreams {
         var incarnation = new Incarnation(epoch, ++numbers);
         var verdict = subscriptions.subscribe(call, Optional.empty(), incarnation, streamId);
         if (!(verdict instanceof Verdict.Subscribe subscribe)) {
-            throw world.broken("A subscription was answered with %s.".formatted(verdict));
+            throw world.broken("A subscription received the unexpected response %s.".formatted(verdict));
         }
         streams.put(incarnation, scheduler);
         submit.accept(new Command.SubscribeFramework(
@@ -68,9 +68,10 @@ final class SimStreams {
                 submit.accept(new Command.FrameworkBatch(
                         ask.frameworkId(), ask.incarnation(), ask.batch(), ask.faults(), Optional.empty()));
             case Verdict.Refused refused -> world.reach("wire refusal " + refused.status());
-            case Verdict.End end -> throw world.broken("Nobody ends a framework.");
-            case Verdict.Rejected rejected -> throw world.broken("No other call opens a stream.");
-            case Verdict.Subscribe other -> throw world.broken("No other call opens a stream.");
+            case Verdict.End end -> throw world.broken("Unexpected teardown from the simulated scheduler.");
+            case Verdict.Rejected rejected ->
+                throw world.broken("A call other than SUBSCRIBE was rejected as a subscription.");
+            case Verdict.Subscribe other -> throw world.broken("A call other than SUBSCRIBE opened a stream.");
         }
     }
 

@@ -141,7 +141,7 @@ public final class SimWorld {
 
     /** An invariant does not hold: the text names the seed, the time and what led there. */
     public AssertionError broken(String what) {
-        return new AssertionError("%s\nSeed %d at %s. The newest of the trace:\n%s"
+        return new AssertionError("%s\nSeed %d at %s. Most recent trace lines:\n%s"
                 .formatted(what, seed, now, String.join("\n", traceLines())));
     }
 }

@@ -103,8 +103,9 @@ final class StarvationInvariant {
                     ? Optional.<AgentId>empty()
                     : missed(state, framework, made);
             if (missed.isPresent()) {
-                return Optional.of("I17: '%s' has wanted offers since %s, and agent '%s' is offered to others."
-                        .formatted(id.value(), since, missed.get().value()));
+                return Optional.of(
+                        "I17: '%s' has wanted offers since %s, but agent '%s' was offered to other frameworks."
+                                .formatted(id.value(), since, missed.get().value()));
             }
         }
         return Optional.empty();

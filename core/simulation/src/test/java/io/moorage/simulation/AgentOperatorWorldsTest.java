@@ -157,7 +157,7 @@ class AgentOperatorWorldsTest {
                     killInTurns(agent);
                 })
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("I3: it was confirmed that machine");
+                .hasMessageContaining("I3: machine");
     }
 
     /** While the agent's process is dead, so that its tasks go on. */
@@ -198,7 +198,7 @@ class AgentOperatorWorldsTest {
         // when, then
         assertThatThrownBy(() -> takeDownAndBringUp(agent))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("was told to be over");
+                .hasMessageContaining("was already reported as terminal");
     }
 
     @Test
@@ -214,7 +214,8 @@ class AgentOperatorWorldsTest {
                     killInTurns(agent);
                 })
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("I3: it was confirmed that agent");
+                .hasMessageContaining("I3: agent '")
+                .hasMessageContaining("although the master confirmed it");
     }
 
     @Test

@@ -19,7 +19,7 @@ class CompletionWorldsTest {
         assertThat(live(cluster -> {})).isEqualTo(2);
         assertThatThrownBy(() -> live(cluster -> cluster.seed(Bug.FORGETS_BEGINNINGS)))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("was to end by");
+                .hasMessageContaining("is still running after its deadline");
     }
 
     /** Returns how many of the first tasks ended within their time and a little more. */

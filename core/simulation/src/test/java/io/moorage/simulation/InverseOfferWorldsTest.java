@@ -80,7 +80,7 @@ class InverseOfferWorldsTest {
 
         // then
         cluster.converge(Duration.ofMinutes(30));
-        cluster.runUntil("the follower has what the leader has", Duration.ofMinutes(1), cluster::followed);
+        cluster.runUntil("the follower has caught up with the leader", Duration.ofMinutes(1), cluster::followed);
         assertThat(said).containsExactlyInAnyOrder(InverseOfferStatus.values());
         assertThat(cluster.master()
                         .released()
@@ -119,9 +119,9 @@ class InverseOfferWorldsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "RESCINDS_NO_INVERSE_OFFER, has heard the inverse offers",
-        "ASKS_TO_LEAVE_TWICE, is made twice",
-        "ASKS_TO_LEAVE_ONCE, has heard the inverse offers"
+        "RESCINDS_NO_INVERSE_OFFER, holds the inverse offers",
+        "ASKS_TO_LEAVE_TWICE, was sent twice",
+        "ASKS_TO_LEAVE_ONCE, holds the inverse offers"
     })
     void shouldSeeAMasterThatTellsSchedulersWrongly(Bug bug, String sentence) {
         // given

@@ -77,7 +77,7 @@ class OptimisticInvariantTest {
         // then
         assertThat(broken)
                 .hasValueSatisfying(
-                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which did not hear of it."));
+                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which did not receive it."));
     }
 
     @Test
@@ -96,7 +96,7 @@ class OptimisticInvariantTest {
         // then
         assertThat(broken)
                 .hasValueSatisfying(
-                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which was not told."));
+                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which was not notified."));
     }
 
     @Test
@@ -114,7 +114,7 @@ class OptimisticInvariantTest {
         assertThat(broken)
                 .hasValueSatisfying(sentence -> assertThat(sentence)
                         .startsWith("I16: ")
-                        .endsWith("ended, and not all that shared it were told."));
+                        .endsWith("ended, but not every framework sharing it was notified."));
     }
 
     @Test
@@ -126,7 +126,7 @@ class OptimisticInvariantTest {
         // then
         assertThat(broken)
                 .hasValueSatisfying(
-                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which may not share it."));
+                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which is not eligible for it."));
     }
 
     @Test
@@ -147,7 +147,7 @@ class OptimisticInvariantTest {
         // then
         assertThat(broken)
                 .hasValueSatisfying(
-                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which may not share it."));
+                        sentence -> assertThat(sentence).startsWith("I16: ").endsWith("which is not eligible for it."));
     }
 
     private Optional<String> judged(UnaryOperator<Turn> made) {

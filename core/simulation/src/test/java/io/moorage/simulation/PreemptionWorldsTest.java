@@ -166,19 +166,20 @@ class PreemptionWorldsTest {
     @Test
     void shouldSeeAVictimOfTheSamePriority() {
         var same = new RolePrioritySet(LOW, Optional.of(new RolePriority(0, true)));
-        assertThat(brokenIf(decided(same)).orElseThrow()).contains("of role 'low' (0, preemptible) is ended");
+        assertThat(brokenIf(decided(same)).orElseThrow())
+                .contains("of role 'low' (0, preemptible) must not be preempted");
     }
 
     @Test
     void shouldSeeAVictimThatIsNotPreemptible() {
         var spared = new RolePrioritySet(LOW, Optional.of(new RolePriority(-1, false)));
-        assertThat(brokenIf(decided(spared)).orElseThrow()).contains("of role 'low' (-1) is ended");
+        assertThat(brokenIf(decided(spared)).orElseThrow()).contains("of role 'low' (-1) must not be preempted");
     }
 
     @Test
     void shouldSeeAVictimTooMany() {
         var less = new RoleQuotaSet(HIGH, cpus((GUARANTEED - 2) / 2.0));
-        assertThat(brokenIf(decided(less)).orElseThrow()).endsWith("is ended for role 'high' and could be spared.");
+        assertThat(brokenIf(decided(less)).orElseThrow()).endsWith("was preempted for role 'high' unnecessarily.");
     }
 
     @Test
@@ -191,7 +192,7 @@ class PreemptionWorldsTest {
     @Test
     void shouldSeeAVictimForWhoLacksNothing() {
         assertThat(brokenIf(decided(new RoleQuotaSet(HIGH, Quota.NONE))).orElseThrow())
-                .startsWith("I14: role 'high' has what it is guaranteed");
+                .startsWith("I14: role 'high' already has its guarantee");
     }
 
     @Test
@@ -204,7 +205,7 @@ class PreemptionWorldsTest {
                                                 : change)
                                         .toList()))
                         .orElseThrow())
-                .contains("is kept for role 'else' and offered to role 'high'");
+                .contains("is held for role 'else' but was offered to role 'high'");
     }
 
     @Test
@@ -215,7 +216,7 @@ class PreemptionWorldsTest {
                                 turn.changes().stream()
                                         .filter(change -> !(change instanceof NominationEnded))
                                         .toList()),
-                        "is kept for role 'high' since"))
+                        "has been held too long for role 'high', since"))
                 .isPresent();
     }
 }

@@ -49,7 +49,7 @@ class ReservedWorldsTest {
         // when, then
         assertThatThrownBy(() -> killInTurns(cluster))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("has not acknowledged what became of");
+                .hasMessageContaining("has not acknowledged the status of operations");
     }
 
     private static SimCluster volumes() {

@@ -103,8 +103,8 @@ class RulesInvariantTest {
 
         // then
         assertThat(broken)
-                .hasValueSatisfying(
-                        sentence -> assertThat(sentence).endsWith("does not know what is revocable or shared."));
+                .hasValueSatisfying(sentence ->
+                        assertThat(sentence).endsWith("lacks the capability for revocable or shared resources."));
     }
 
     @Test

@@ -90,7 +90,7 @@ class AllFrameworksWorldsTest {
             weather.calm();
             return check(cluster, cron, batch);
         } catch (RuntimeException e) {
-            var broken = cluster.world().broken("The engines threw.");
+            var broken = cluster.world().broken("The simulation threw an exception.");
             broken.initCause(e);
             throw broken;
         }

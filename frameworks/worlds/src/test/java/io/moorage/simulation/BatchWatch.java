@@ -101,10 +101,11 @@ final class BatchWatch {
             // JOB.TAG.INDEX.LAUNCH
             var index = config.frameworkId().value() + taskId.substring(0, taskId.lastIndexOf('.'));
             if (!indices.add(index)) {
-                throw cluster.world().broken("Task '%s' runs beside another launch of its index.".formatted(taskId));
+                throw cluster.world()
+                        .broken("Task '%s' runs at the same time as another task with its index.".formatted(taskId));
             }
             if (perFramework.merge(config.frameworkId(), 1, Integer::sum) > CONCURRENCY) {
-                throw cluster.world().broken("More than %d run at once.".formatted(CONCURRENCY));
+                throw cluster.world().broken("More than %d tasks run at once.".formatted(CONCURRENCY));
             }
         }
     }
@@ -137,12 +138,12 @@ final class BatchWatch {
             if (result.has("exitCode")) {
                 seen++;
                 if (result.get("exitCode").asInt() != result.get("index").asInt() % CODES) {
-                    throw cluster.world().broken("Not its own exit code: " + result);
+                    throw cluster.world().broken("A task has the wrong exit code: " + result);
                 }
             } else if (!result.path("signal").asText().equals("9")
                     && !List.of("unknown", "killed", "not_started")
                             .contains(result.path("outcome").asText())) {
-                throw cluster.world().broken("It ended in a way that it cannot: " + result);
+                throw cluster.world().broken("A task has an unexpected outcome: " + result);
             }
         }
         assertThat(results).hasSize(tasks);

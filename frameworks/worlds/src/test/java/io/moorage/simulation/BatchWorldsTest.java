@@ -125,7 +125,7 @@ class BatchWorldsTest {
             cluster.converge(Duration.ofMinutes(10));
             return watch.checkMixed(TASKS);
         } catch (RuntimeException e) {
-            var broken = world.broken("The engines threw.");
+            var broken = world.broken("The simulation threw an exception.");
             broken.initCause(e);
             throw broken;
         }

@@ -110,7 +110,8 @@ final class CronWatch {
     void checkAll(String job, Instant first, Duration period, Instant until) {
         for (var slot = first; slot.isBefore(until); slot = slot.plus(period)) {
             if (!ran(job).contains(slot) && !missed(job).contains(slot)) {
-                throw cluster.world().broken("I8: nothing is known of the slot %s of '%s'.".formatted(slot, job));
+                throw cluster.world()
+                        .broken("I8: the run scheduled at %s for job '%s' was not recorded.".formatted(slot, job));
             }
         }
     }

@@ -149,7 +149,7 @@ class CronWorldsTest {
             }
             check(cluster, watch);
         } catch (RuntimeException e) {
-            var broken = cluster.world().broken("The engines threw.");
+            var broken = cluster.world().broken("The simulation threw an exception.");
             broken.initCause(e);
             throw broken;
         }

@@ -122,7 +122,7 @@ class ServiceWorldsTest {
             cluster.converge(Duration.ofMinutes(10));
             assertThat(running(cluster, "steady")).isEqualTo(5);
         } catch (RuntimeException e) {
-            var broken = world.broken("The engines threw.");
+            var broken = world.broken("The simulation threw an exception.");
             broken.initCause(e);
             throw broken;
         }
