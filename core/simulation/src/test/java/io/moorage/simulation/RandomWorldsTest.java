@@ -67,13 +67,13 @@ class RandomWorldsTest {
                 .forEach(seed -> reached.addAll(RandomWorld.live(seed).reached().keySet()));
     }
 
-    /** The default tier is repeatable: without {@code --seeds}, it runs only seed 0. */
+    /** The default tier is repeatable: without {@code --seeds}, it runs one fixed seed. */
     @Test
     void shouldKeepItsInvariantsInFreshWorlds() {
         // given
         long requested = Long.getLong("moorage.simulation.seeds", 0);
         long start = System.nanoTime();
-        long first = TestTier.FULL || requested > 0 ? start : 0;
+        long first = TestTier.FULL || requested > 0 ? start : 9;
         long budgetNanos = TestTier.FULL ? SEEDS_BUDGET.toNanos() : 0;
         long count = 0;
 
