@@ -1,6 +1,5 @@
 package io.moorage.api.format;
 
-import io.moorage.api.Experimental;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -11,7 +10,6 @@ import java.lang.annotation.Target;
  * Marks a record, record component or enum constant that may be sent only to peers with a capability. A component needs
  * the capability only when it is set, that is, not empty, zero or false.
  */
-@Experimental(since = "0.2")
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})

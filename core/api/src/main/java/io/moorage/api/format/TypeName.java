@@ -1,6 +1,5 @@
 package io.moorage.api.format;
 
-import io.moorage.api.Experimental;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -8,7 +7,6 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /** The serialized name of a record that implements a sealed interface. The class may be renamed; this name may not. */
-@Experimental(since = "0.2")
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
