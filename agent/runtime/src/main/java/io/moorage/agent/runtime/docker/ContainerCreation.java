@@ -55,10 +55,15 @@ final class ContainerCreation {
                 .withMounts(ContainerMounts.of(container, info.volumes()))
                 .withNetworkMode(info.network().name().toLowerCase(Locale.ROOT))
                 .withLogConfig(new LogConfig(
-                        LogConfig.LoggingType.JSON_FILE,
+                        // Unlike json-file, this driver preserves bytes that are not UTF-8.
+                        LogConfig.LoggingType.LOCAL,
                         Map.of(
-                                "max-size", Long.toString(config.logBytesMax()),
-                                "max-file", Integer.toString(config.logFilesMax()))));
+                                "compress",
+                                "false",
+                                "max-size",
+                                Long.toString(config.logBytesMax()),
+                                "max-file",
+                                Integer.toString(config.logFilesMax()))));
         limit(host, isolation.limits());
         command(container.task().command(), create);
         publish(container, info, host, create);

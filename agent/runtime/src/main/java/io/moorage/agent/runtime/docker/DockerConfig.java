@@ -64,8 +64,8 @@ public record DockerConfig(
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(60),
                 Duration.ofMinutes(15),
-                10L << 20,
-                2,
+                32L << 20,
+                5,
                 OptionalLong.of(32_768),
                 Set.of("PATH", "JAVA_HOME"));
     }

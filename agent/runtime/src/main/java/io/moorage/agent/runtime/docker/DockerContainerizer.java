@@ -83,11 +83,7 @@ public final class DockerContainerizer implements Containerizer {
 
     private DockerContainer container(ContainerConfig container, Stage stage) {
         var name = ContainerLabels.name(config.owner(), container.containerId());
-        var log = new SandboxLog(
-                engine,
-                name,
-                Path.of(container.sandbox()),
-                config.stateDirectory().resolve(name + ".log-position"));
+        var log = new SandboxLog(engine, name, Path.of(container.sandbox()), config);
         return new DockerContainer(container, name, log, stage);
     }
 

@@ -30,7 +30,7 @@ final class EngineWork implements AutoCloseable {
     private static final int PULLS_MAX = 2;
     private static final int ORDERS_MAX = 8;
     private static final Duration RETRY = Duration.ofMillis(250);
-    private static final Duration OUTPUT_MAX = Duration.ofSeconds(10);
+    private static final Duration OUTPUT_STALL_MAX = Duration.ofSeconds(30);
     private static final Duration CLOSING_MAX = Duration.ofSeconds(5);
 
     private final DockerEngine engine;
@@ -207,7 +207,7 @@ final class EngineWork implements AutoCloseable {
     /** It has ended: brings the rest of its output home. */
     void finish(ContainerId id, SandboxLog log, Consumer<Optional<Limitation>> finished) {
         submit(orders, () -> {
-            if (!log.finish(OUTPUT_MAX)) {
+            if (!log.finish(OUTPUT_STALL_MAX)) {
                 LOG.warn("The output of container '{}' may be incomplete in its sandbox.", id.value());
             }
             isolators.destroy(id);

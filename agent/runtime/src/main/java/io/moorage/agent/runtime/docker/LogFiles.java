@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,25 +9,38 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A container's stdout and stderr in its sandbox, and beside them, out of the container's reach, how far into the engine's log they go. After
- * the agent was killed between the two, what the one has too much is cut off, so nothing is there twice or missing. Used by one thread at a time.
+ * A container's stdout and stderr in its sandbox, and a file outside the sandbox that records their position in Docker's log. Opening cuts off
+ * output written after the recorded position, so a crash or a failed write repeats nothing. Used by one thread; reopen it after any failure.
  */
 final class LogFiles implements AutoCloseable {
     private static final int VERSION = 1;
+
+    /** Docker splits longer lines into parts of this size. */
+    private static final int PART_BYTES = 16 << 10;
+
+    /** An optional byte follows, which is 1 if the last entry went to stderr. */
     private static final int POSITION_BYTES = 4 + 2 * (8 + 4 + 4 + 8);
 
-    /** What an engine puts into one entry, with the end of its line: at most so much was written before the position was. */
-    private static final int ENTRY_BYTES_MAX = (16 << 10) + 1;
+    /** The most that is written ahead of the position: one full entry and its newline. */
+    private static final int BATCH_BYTES_MAX = PART_BYTES + 1;
 
     private final FileChannel position;
     private final Output stdout;
     private final Output stderr;
-    private final ByteBuffer buffer = ByteBuffer.allocate(POSITION_BYTES);
+    private final ByteBuffer buffer = ByteBuffer.allocate(POSITION_BYTES + 1);
+    private boolean lastToStderr;
+
+    /** Identifies the {@code count}th entry of a stream that has the given time. */
+    record Position(boolean stderr, Instant time, int count) {
+        boolean matches(LogEntry entry) {
+            return entry.stderr() == stderr && entry.time().equals(time);
+        }
+    }
 
     private LogFiles(FileChannel position, Output stdout, Output stderr) {
         this.position = position;
@@ -38,19 +52,40 @@ final class LogFiles implements AutoCloseable {
         Files.createDirectories(positionFile.toAbsolutePath().getParent());
         var position = FileChannel.open(
                 positionFile, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        var files =
-                new LogFiles(position, new Output(sandbox.resolve("stdout")), new Output(sandbox.resolve("stderr")));
+        FileChannel stdout = null;
+        FileChannel stderr = null;
         try {
+            stdout = openOutput(sandbox.resolve("stdout"));
+            stderr = openOutput(sandbox.resolve("stderr"));
+            var files = new LogFiles(position, new Output(stdout), new Output(stderr));
             files.resume();
+            files.flush();
+            return files;
         } catch (IOException e) {
-            files.close();
+            for (var opened : new FileChannel[] {position, stdout, stderr}) {
+                if (opened != null) {
+                    opened.close();
+                }
+            }
             throw e;
         }
-        return files;
+    }
+
+    /** A task may replace its output file with a link, which must not be followed. */
+    private static FileChannel openOutput(Path path) throws IOException {
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException("'%s' is not a regular file".formatted(path));
+        }
+        return FileChannel.open(
+                path,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.APPEND,
+                LinkOption.NOFOLLOW_LINKS);
     }
 
     private void resume() throws IOException {
-        if (position.read(buffer.clear(), 0) == POSITION_BYTES) {
+        if (position.read(buffer.clear(), 0) >= POSITION_BYTES) {
             int version = buffer.flip().getInt();
             if (version > VERSION) {
                 throw new IOException(
@@ -59,33 +94,56 @@ final class LogFiles implements AutoCloseable {
             }
             stdout.resume(buffer);
             stderr.resume(buffer);
+            lastToStderr = buffer.hasRemaining() ? buffer.get() == 1 : stderr.time.isAfter(stdout.time);
         }
     }
 
-    /** From which second on the engine's log is to be read. Streams of one log may be out of order by less than that. */
-    int sinceSeconds() {
-        long last = Math.max(stdout.seconds, stderr.seconds);
-        return (int) Math.max(0, last - 1);
+    /** The last appended entry, if any. */
+    Optional<Position> last() {
+        var output = lastToStderr ? stderr : stdout;
+        return output.count == 0
+                ? Optional.empty()
+                : Optional.of(new Position(lastToStderr, output.time, output.count));
     }
 
-    /** Before reading the log again from {@link #sinceSeconds}. */
-    void rewind() {
-        stdout.rewind();
-        stderr.rewind();
-    }
-
-    /** One entry as the engine gives it: its time, a blank, what was written. */
-    void take(boolean toStderr, byte[] entry) throws IOException {
-        if ((toStderr ? stderr : stdout).take(entry)) {
-            buffer.clear().putInt(VERSION);
-            for (var each : List.of(stdout, stderr)) {
-                buffer.putLong(each.seconds)
-                        .putInt(each.nanos)
-                        .putInt(each.entries)
-                        .putLong(each.length);
-            }
-            position.write(buffer.flip(), 0);
+    /** Buffers an entry until the batch is full or {@link #flush} is called. */
+    void append(LogEntry entry) throws IOException {
+        var output = entry.stderr() ? stderr : stdout;
+        if (output.batch.size() + entry.text().remaining() >= BATCH_BYTES_MAX) {
+            flush();
         }
+        output.add(entry.text());
+        output.count = entry.time().equals(output.time) ? output.count + 1 : 1;
+        output.time = entry.time();
+        if (output.count > 1
+                && entry.text().remaining() < PART_BYTES
+                && (output.midLine || !entry.text().hasRemaining())) {
+            // Docker 20.10's local driver drops the newline after the last part of a long line.
+            output.add(StandardCharsets.UTF_8.encode("\n"));
+        }
+        lastToStderr = entry.stderr();
+    }
+
+    /** Marks a gap and discards the position, which Docker's log no longer contains. */
+    void restart(String notice) throws IOException {
+        mark(notice);
+        stdout.count = 0;
+        stderr.count = 0;
+    }
+
+    /** Buffers a notice for both streams, because lost entries may have belonged to either. */
+    void mark(String notice) throws IOException {
+        flush();
+        for (var output : List.of(stdout, stderr)) {
+            output.add(StandardCharsets.UTF_8.encode((output.midLine ? "\n" : "") + "[moorage: " + notice + "]\n"));
+        }
+    }
+
+    void flush() throws IOException {
+        buffer.clear().putInt(VERSION);
+        stdout.flush(buffer);
+        stderr.flush(buffer);
+        position.write(buffer.put((byte) (lastToStderr ? 1 : 0)).flip(), 0);
     }
 
     @Override
@@ -95,79 +153,45 @@ final class LogFiles implements AutoCloseable {
         position.close();
     }
 
-    /** One of the two: the time of its last entry, how many entries it has of that very time, and its length after that. */
+    /** One stream, with the time of its last entry and the number of entries that have that time. */
     private static final class Output {
         private final FileChannel file;
-        private long seconds;
-        private int nanos;
-        private int entries;
-        private long length;
+        private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+        private Instant time = Instant.EPOCH;
+        private int count;
+        private boolean midLine;
 
-        /** The log is read again, and what is here already has not been passed yet. */
-        private boolean again = true;
-
-        /** Of the entries with the last one's time, how many were met again. */
-        private int skipped;
-
-        /** A task may put a link in the place of its output; it is not followed. */
-        Output(Path path) throws IOException {
-            if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)
-                    && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("'%s' is not a regular file".formatted(path));
-            }
-            file = FileChannel.open(
-                    path,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.APPEND,
-                    LinkOption.NOFOLLOW_LINKS);
+        Output(FileChannel file) {
+            this.file = file;
         }
 
-        void rewind() {
-            again = true;
-            skipped = 0;
-        }
-
-        void resume(ByteBuffer from) throws IOException {
-            seconds = from.getLong();
-            nanos = from.getInt();
-            entries = from.getInt();
-            length = from.getLong();
-            long tooMuch = file.size() - length;
-            if (tooMuch > 0 && tooMuch <= ENTRY_BYTES_MAX) {
+        void resume(ByteBuffer position) throws IOException {
+            time = Instant.ofEpochSecond(position.getLong(), position.getInt());
+            count = position.getInt();
+            long length = position.getLong();
+            long excess = file.size() - length;
+            if (excess > 0 && excess <= BATCH_BYTES_MAX) {
                 file.truncate(length);
             }
         }
 
-        /** An entry begins with its time and a blank. */
-        boolean take(byte[] entry) throws IOException {
-            int blank = 0;
-            while (blank < entry.length && entry[blank] != ' ') {
-                blank++;
+        void add(ByteBuffer text) {
+            if (text.hasRemaining()) {
+                batch.write(text.array(), text.arrayOffset() + text.position(), text.remaining());
+                midLine = text.get(text.limit() - 1) != '\n';
             }
-            if (blank == entry.length) {
-                return false;
+        }
+
+        void flush(ByteBuffer position) throws IOException {
+            var bytes = ByteBuffer.wrap(batch.toByteArray());
+            while (bytes.hasRemaining()) {
+                file.write(bytes);
             }
-            Instant time;
-            try {
-                time = Instant.parse(new String(entry, 0, blank, StandardCharsets.US_ASCII));
-            } catch (DateTimeException e) {
-                throw new IOException("Docker log entry has no timestamp", e);
-            }
-            int order = Instant.ofEpochSecond(seconds, nanos).compareTo(time);
-            if (again && (order > 0 || (order == 0 && skipped++ < entries))) {
-                return false;
-            }
-            again = false;
-            entries = order == 0 ? entries + 1 : 1;
-            seconds = time.getEpochSecond();
-            nanos = time.getNano();
-            var text = ByteBuffer.wrap(entry, blank + 1, entry.length - blank - 1);
-            while (text.hasRemaining()) {
-                file.write(text);
-            }
-            length = file.size();
-            return true;
+            batch.reset();
+            position.putLong(time.getEpochSecond())
+                    .putInt(time.getNano())
+                    .putInt(count)
+                    .putLong(file.size());
         }
     }
 }

@@ -1,119 +1,133 @@
 package io.moorage.agent.runtime.docker;
 
-import com.github.dockerjava.transport.DockerHttpClient.Response;
+import java.io.BufferedInputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Brings one container's output from the engine's log to its sandbox while it runs. One stream of the engine, on a thread of its own; when it
- * breaks, the next one goes on where it ended. Reads the stream itself: docker-java cuts entries into pieces and does not tell where. May be used
- * from any thread.
- */
+/** The thread that runs {@link LogCopy} for one container whenever it has new output, and retries after failures. Thread-safe. */
 final class SandboxLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SandboxLog.class);
-
-    /** An entry is at most 16 KB, its time and its frame; more is not one. */
-    private static final int ENTRY_MAX = 1 << 20;
-
-    private static final int STDERR = 2;
-    private static final int FRAME_PADDING = 3;
     private static final int HTTP_OK = 200;
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Duration IDLE_MAX = Duration.ofMinutes(1);
+    private static final Duration STOP_MAX = Duration.ofSeconds(5);
+
+    /** Failed attempts after the container's exit before the rest of its output is given up. */
+    private static final int FINAL_ATTEMPTS_MAX = 10;
 
     private final DockerEngine engine;
     private final String name;
     private final Path sandbox;
     private final Path positionFile;
-    private @Nullable LogFiles files;
-    private @Nullable Follower follower;
-    private boolean closed;
+    private final long retainedBytes;
+    private final AtomicLong progress = new AtomicLong();
+    private @Nullable Thread thread;
+    private boolean waiting;
+    private volatile boolean exited;
+    private volatile boolean complete;
+    private volatile boolean closed;
 
-    SandboxLog(DockerEngine engine, String name, Path sandbox, Path positionFile) {
+    SandboxLog(DockerEngine engine, String name, Path sandbox, DockerConfig config) {
         this.engine = engine;
         this.name = name;
         this.sandbox = sandbox;
-        this.positionFile = positionFile;
+        positionFile = config.stateDirectory().resolve(name + ".log-position");
+        retainedBytes = config.logBytesMax() * (config.logFilesMax() - 1);
     }
 
-    /** Whether this agent, in this life or an earlier one, saw the container run. */
+    /** Whether this agent saw the container run, in this run or a previous one. */
     boolean everFollowed() {
         return Files.exists(positionFile);
     }
 
-    /** Follows the output unless it does so already. */
+    /** Creates the output files and starts copying, unless already started. */
     synchronized void follow() {
-        if (!closed && (follower == null || follower.ended)) {
-            try {
-                follower = new Follower(rewound());
-            } catch (IOException e) {
-                LOG.warn("Cannot write the output of container '{}' to '{}': {}.", name, sandbox, e.toString());
-            }
+        if (closed || thread != null) {
+            return;
         }
-    }
-
-    private LogFiles rewound() throws IOException {
-        var open = files == null ? LogFiles.open(sandbox, positionFile) : files;
-        files = open;
-        open.rewind();
-        return open;
+        try {
+            LogFiles.open(sandbox, positionFile).close();
+        } catch (IOException e) {
+            LOG.warn("Cannot write the output of container '{}' to '{}': {}.", name, sandbox, e.toString());
+        }
+        thread = Thread.ofPlatform().daemon().name("docker-log-" + name).start(this::run);
     }
 
     /**
-     * The container has ended: reads what is left. Blocks.
+     * Blocks until the remaining output of an exited container is copied.
      *
-     * @return whether all of it is in the sandbox
+     * @param stallMax how long to wait without any progress
+     * @return whether the copy is complete; if not, the output ends with a notice
      */
-    boolean finish(Duration deadline) {
-        LogFiles into;
-        Reader reader;
+    boolean finish(Duration stallMax) {
+        Thread copier;
+        synchronized (this) {
+            exited = true;
+            follow();
+            copier = thread;
+            if (closed || copier == null) {
+                return false;
+            }
+            if (waiting) {
+                copier.interrupt();
+            }
+        }
         try {
-            synchronized (this) {
-                if (closed) {
-                    return false;
-                }
-                if (follower != null) {
-                    follower.stop();
-                }
-                into = rewound();
-                reader = new Reader(into);
-            }
-            engine.call(deadline, docker -> {
-                reader.read(false);
-                return true;
-            });
-            return reader.whole;
-        } catch (IOException | EngineUnavailableException e) {
-            LOG.warn("Cannot retrieve the remaining output of container '{}': {}.", name, e.toString());
-            return false;
-        } finally {
-            close();
+            long before;
+            do {
+                before = progress.get();
+            } while (!copier.join(stallMax) && progress.get() != before);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        close();
+        if (!complete && !Thread.currentThread().isInterrupted()) {
+            markIncomplete();
+        }
+        return complete;
+    }
+
+    private void markIncomplete() {
+        try (var files = LogFiles.open(sandbox, positionFile)) {
+            files.mark("output may be missing here: the agent could not copy the end of Docker's log");
+            files.flush();
+        } catch (IOException e) {
+            LOG.warn("Cannot mark the output of container '{}' as incomplete: {}.", name, e.toString());
         }
     }
 
-    /** Stops; what is there stays, and a next life goes on from it. */
+    /** Stops copying. The next agent run continues from the recorded position. */
     @Override
-    public synchronized void close() {
-        closed = true;
-        if (follower != null) {
-            follower.stop();
+    public void close() {
+        Thread copier;
+        synchronized (this) {
+            closed = true;
+            copier = thread;
         }
-        if (files != null) {
-            try {
-                files.close();
-            } catch (IOException e) {
-                LOG.warn("Cannot close the output files of container '{}': {}.", name, e.toString());
+        if (copier == null) {
+            return;
+        }
+        copier.interrupt();
+        try {
+            if (!copier.join(STOP_MAX)) {
+                LOG.warn("Timed out stopping the output copy of container '{}'.", name);
             }
-            files = null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    /** The container is forgotten. */
+    /** Stops copying and deletes the recorded position. */
     void forget() {
         close();
         try {
@@ -123,85 +137,102 @@ final class SandboxLog implements AutoCloseable {
         }
     }
 
-    /** Reads the engine's log once, from where the files are. */
-    private class Reader {
-        private final LogFiles into;
-        private boolean stopped;
-        private boolean whole;
-
-        Reader(LogFiles into) {
-            this.into = into;
-        }
-
-        void read(boolean follow) {
-            var path = "/containers/%s/logs?stdout=1&stderr=1&timestamps=1&follow=%d&since=%d"
-                    .formatted(name, follow ? 1 : 0, into.sinceSeconds());
-            try (var response = engine.get(path)) {
-                if (response.getStatusCode() == HTTP_OK) {
-                    entries(response);
+    private void run() {
+        int finalAttempts = 0;
+        var lastError = "";
+        while (!closed && !complete && finalAttempts < FINAL_ATTEMPTS_MAX) {
+            try (var files = LogFiles.open(sandbox, positionFile)) {
+                copyUntilExit(files);
+            } catch (IOException | RuntimeException e) {
+                if (!closed && !e.toString().equals(lastError)) {
+                    lastError = e.toString();
+                    LOG.warn("Cannot copy the output of container '{}': {}. Retrying.", name, lastError);
                 }
-            } catch (IOException e) {
-                LOG.debug("The log stream of container '{}' was interrupted: {}", name, e.toString());
+                finalAttempts += exited ? 1 : 0;
+                pause(RETRY);
             }
-        }
-
-        private void entries(Response response) throws IOException {
-            var in = new DataInputStream(new java.io.BufferedInputStream(response.getBody()));
-            while (true) {
-                int stream = in.read();
-                if (stream < 0) {
-                    whole = true;
-                    return;
-                }
-                in.skipNBytes(FRAME_PADDING);
-                int length = in.readInt();
-                if (length < 0 || length > ENTRY_MAX) {
-                    throw new IOException("invalid log entry size: %d bytes".formatted(length));
-                }
-                var entry = in.readNBytes(length);
-                if (entry.length < length) {
-                    throw new EOFException("truncated log entry");
-                }
-                synchronized (SandboxLog.this) {
-                    if (stopped) {
-                        return;
-                    }
-                    into.take(stream == STDERR, entry);
-                }
-            }
-        }
-
-        /** From now on it writes nothing; called with the lock held. */
-        void stop() {
-            stopped = true;
         }
     }
 
-    /** One that waits for more, on a thread of its own. */
-    private final class Follower extends Reader {
-        private final Thread thread;
-        private volatile boolean ended;
-
-        Follower(LogFiles into) {
-            super(into);
-            thread = Thread.ofPlatform().daemon().name("docker-log-" + name).start(this::run);
-        }
-
-        private void run() {
-            try {
-                read(true);
-            } catch (RuntimeException e) {
-                LOG.debug("Cannot read the log of container '{}': {}", name, e.toString());
-            } finally {
-                ended = true;
+    private void copyUntilExit(LogFiles files) throws IOException {
+        var copy = new LogCopy(tail -> request(tail, false), files, retainedBytes);
+        while (!closed && !complete) {
+            boolean last = exited;
+            boolean active = copy.catchUp();
+            complete = last;
+            if (beginWaiting()) {
+                try {
+                    pause(PAUSE);
+                    if (!active && !exited && !closed) {
+                        awaitEntryAfter(files.last());
+                    }
+                } finally {
+                    endWaiting();
+                }
             }
         }
+    }
 
-        /** The interrupt closes its connection. */
-        @Override
-        void stop() {
-            super.stop();
-            thread.interrupt();
+    private synchronized boolean beginWaiting() {
+        waiting = !exited;
+        return waiting;
+    }
+
+    /** Clears the interrupt from {@link #finish}, which would otherwise close the output files. */
+    private synchronized void endWaiting() {
+        waiting = false;
+        if (!closed) {
+            var unused = Thread.interrupted();
         }
+    }
+
+    /** Follows the log only to wake up, so that a quiet container is not polled. */
+    private void awaitEntryAfter(Optional<LogFiles.Position> last) {
+        try {
+            engine.call(IDLE_MAX, docker -> {
+                try (var entries = request(1, true)) {
+                    var newest = entries.next();
+                    boolean copied =
+                            newest.isPresent() && last.isPresent() && last.get().matches(newest.get());
+                    return copied ? entries.next() : newest;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (EngineUnavailableException e) {
+            LOG.trace("Stopped waiting for output of container '{}'.", name, e);
+        }
+    }
+
+    private void pause(Duration duration) {
+        try {
+            if (!closed) {
+                Thread.sleep(duration);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private LogCopy.Entries request(int tail, boolean follow) throws IOException {
+        var response = engine.get("/containers/%s/logs?stdout=1&stderr=1&timestamps=1&follow=%s&tail=%s"
+                .formatted(name, follow, tail == LogCopy.ALL ? "all" : String.valueOf(tail)));
+        if (response.getStatusCode() != HTTP_OK) {
+            response.close();
+            throw new IOException("Docker responded with status " + response.getStatusCode());
+        }
+        var in = new DataInputStream(new BufferedInputStream(response.getBody()));
+        return new LogCopy.Entries() {
+            @Override
+            public Optional<LogEntry> next() throws IOException {
+                progress.incrementAndGet();
+                return LogEntry.read(in);
+            }
+
+            @Override
+            public void close() {
+                response.close();
+            }
+        };
     }
 }

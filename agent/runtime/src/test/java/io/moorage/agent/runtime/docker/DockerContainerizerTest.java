@@ -99,6 +99,28 @@ class DockerContainerizerTest extends ContainerizerContract {
     }
 
     @Test
+    void shouldCopyOutputExactlyAcrossLogRotationAndAgentRestart() throws IOException {
+        // given: 40 MB of long lines, many short lines, bytes that are not UTF-8, and no final newline
+        int lines = Boolean.getBoolean("moorage.test.full") ? 600_000 : 20_000;
+        var task = shell(
+                "for i in $(seq 1000); do printf '%40000s\\n' $i; done; seq " + lines + "; printf '\\n\\377\\0end'");
+        var expected = new StringBuilder();
+        IntStream.rangeClosed(1, 1000).forEach(i -> expected.append("%40000s\n".formatted(i)));
+        IntStream.rangeClosed(1, lines).forEach(i -> expected.append(i).append('\n'));
+        expected.append("\n\377\0end");
+        containerizer.launch(task);
+        events.started(task.containerId());
+
+        // when
+        reopen(List.of(task));
+        events.exited(task.containerId());
+
+        // then
+        var reference = Files.writeString(directory.resolve("expected"), expected, StandardCharsets.ISO_8859_1);
+        assertThat(Files.mismatch(Path.of(task.sandbox(), "stdout"), reference)).isEqualTo(-1);
+    }
+
+    @Test
     void shouldTellSignalSentThroughEngineFromOneSentPastIt() {
         // given
         var ours = shell("sleep " + mark());
@@ -176,7 +198,7 @@ class DockerContainerizerTest extends ContainerizerContract {
         assertThat(host.getMemorySwap()).isEqualTo(64L << 20);
         assertThat(host.getCpuShares()).isEqualTo(512);
         assertThat(host.getPidsLimit()).isEqualTo(32_768);
-        assertThat(host.getLogConfig().getConfig()).containsEntry("max-file", "2");
+        assertThat(host.getLogConfig().getConfig()).containsEntry("max-file", "5");
     }
 
     private HostConfig hostConfig(ContainerConfig task) {
