@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.agent.daemon.SandboxLimits;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.api.FaultDomain;
 import io.moorage.cli.client.FailedException;
@@ -60,6 +61,28 @@ final class AgentOptions {
     private long diskWatchInterval = SandboxRetention.DEFAULT.every().toSeconds();
 
     @Option(
+            names = "--task-log-max",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "keep only the newest SIZE of each task's stdout and stderr, such as 100MB (default: keep all)")
+    private Optional<Long> taskLogMax = Optional.empty();
+
+    @Option(
+            names = "--enforce-container-disk-quota",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "kill tasks whose sandbox exceeds their disk resource (default: ${DEFAULT-VALUE})")
+    private boolean enforceDiskQuota;
+
+    @Option(
+            names = "--container-disk-watch-interval",
+            paramLabel = "SECONDS",
+            description = "interval between disk quota checks (default: ${DEFAULT-VALUE})")
+    private long quotaInterval = SandboxLimits.DEFAULT.quotaInterval().toSeconds();
+
+    @Option(
             names = "--switch-user",
             negatable = true,
             arity = "0..1",
@@ -103,7 +126,10 @@ final class AgentOptions {
     private SandboxRetention retention() {
         try {
             return new SandboxRetention(
-                    Duration.ofSeconds(gcDelay), gcDiskHeadroom, Duration.ofSeconds(diskWatchInterval));
+                    Duration.ofSeconds(gcDelay),
+                    gcDiskHeadroom,
+                    Duration.ofSeconds(diskWatchInterval),
+                    new SandboxLimits(taskLogMax, enforceDiskQuota, Duration.ofSeconds(quotaInterval)));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid sandbox cleanup options.",

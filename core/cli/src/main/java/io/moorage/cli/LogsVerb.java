@@ -13,10 +13,7 @@ import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,12 +41,24 @@ final class LogsVerb extends AskingVerb {
     @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
+    @Option(
+            names = {"-n", "--tail"},
+            paramLabel = "LINES",
+            description = "start with the last LINES lines of each task (default: all)")
+    private Optional<Integer> tail = Optional.empty();
+
     LogsVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
     ExitCode run() throws InterruptedException {
+        if (tail.orElse(0) < 0) {
+            throw FailedException.usage(
+                    "Invalid value for --tail: '%d'.".formatted(tail.orElseThrow()),
+                    "The number of lines cannot be negative.",
+                    "Example: --tail 100");
+        }
         MasterClient master = master();
         var services = new Services(master);
         List<Sandbox> sandboxes = sandboxes(services);
@@ -148,12 +157,13 @@ final class LogsVerb extends AskingVerb {
 
     private void print(Sandbox sandbox, boolean several) {
         String file = stderr ? "stderr" : "stdout";
-        try {
+        long offset = tail.map(sandbox.file(file)::offsetOfLast).orElse(0L);
+        try (var in = sandbox.open(file, offset, follow)) {
             if (!follow && !several && !json()) {
-                sandbox.copy(file, surroundings().out());
+                in.transferTo(surroundings().out());
                 return;
             }
-            try (var lines = new BufferedReader(new InputStreamReader(stream(sandbox, file), StandardCharsets.UTF_8))) {
+            try (var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
                 String name = Task.name(sandbox.taskId());
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                     say(several ? name + " | " + line : line);
@@ -166,15 +176,6 @@ final class LogsVerb extends AskingVerb {
                     String.valueOf(over.getMessage()),
                     "Retry the command.");
         }
-    }
-
-    private InputStream stream(Sandbox sandbox, String file) throws IOException {
-        if (follow) {
-            return sandbox.open(file, 0, true);
-        }
-        var whole = new ByteArrayOutputStream();
-        sandbox.copy(file, whole);
-        return new ByteArrayInputStream(whole.toByteArray());
     }
 
     private static ObjectNode json(Sandbox sandbox, String file, String line) {

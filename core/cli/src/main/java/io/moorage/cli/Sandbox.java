@@ -18,26 +18,27 @@ record Sandbox(MasterClient master, String frameworkId, String taskId, Optional<
     /** Of an answer that is shown as its last lines, so much is looked at. */
     private static final long TAIL_BYTES_MAX = 16 * 1024;
 
-    /** What the file holds now, or from there on all that is ever written to it. */
+    private static final String REMEDY =
+            "Sandboxes are deleted some time after their tasks finish. List running tasks with 'moor ps --tasks'.";
+
+    /** Streams a file from an offset to its current end or, when following, until the task terminates. */
     InputStream open(String file, long offset, boolean follow) {
-        return master.bytes(
-                path(file, offset) + (follow ? "&follow=true" : ""),
-                "Cannot read %s of task '%s'.".formatted(file, taskId),
-                "Sandboxes are deleted some time after their tasks finish. List running tasks with 'moor ps --tasks'.");
+        return follow
+                ? master.bytes(path(file, offset) + "&follow=true", failure(file), REMEDY)
+                : file(file).from(offset);
     }
 
-    /** All of a file, piece by piece as the master hands it out. */
+    RemoteFile file(String file) {
+        return (offset, length) ->
+                master.filePart(path(file, offset) + "&length=" + length, offset, failure(file), REMEDY);
+    }
+
     void copy(String file, OutputStream out) throws IOException {
-        long offset = 0;
-        while (true) {
-            try (var in = open(file, offset, false)) {
-                long copied = in.transferTo(out);
-                if (copied == 0) {
-                    return;
-                }
-                offset += copied;
-            }
-        }
+        file(file).from(0).transferTo(out);
+    }
+
+    private String failure(String file) {
+        return "Cannot read %s of task '%s'.".formatted(file, taskId);
     }
 
     /** The last lines; empty if they cannot be had. */

@@ -5,7 +5,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,18 +18,21 @@ final class Download {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final PublishedFiles.Open file;
+    private final long start;
     private long left;
 
-    Download(WorkerExecutor workers, HttpServerRequest request, PublishedFiles.Open file) {
+    Download(WorkerExecutor workers, HttpServerRequest request, PublishedFiles.Open file, long start) {
         this.workers = workers;
         this.request = request;
         this.response = request.response();
         this.file = file;
-        this.left = file.size();
+        this.start = Math.min(start, file.size());
+        this.left = file.size() - this.start;
     }
 
     void begin() {
-        response.putHeader("content-length", String.valueOf(file.size()))
+        var notice = TrimNotice.of(start, false);
+        response.putHeader("content-length", String.valueOf(notice.length + left))
                 .putHeader("content-disposition", "attachment; filename=" + headerValue(file.name()))
                 // Whatever a task wrote, no browser is to run it.
                 .putHeader("content-type", "application/octet-stream")
@@ -39,6 +41,9 @@ final class Download {
         if (request.headers().contains("accept-encoding")) {
             // Compressing all of a long log would hold up the event loop.
             response.putHeader("content-encoding", "identity");
+        }
+        if (notice.length > 0) {
+            response.write(Buffer.buffer(notice));
         }
         next();
     }
@@ -61,14 +66,14 @@ final class Download {
     }
 
     private Buffer read() throws IOException {
-        var buffer = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, left));
-        int read = file.channel().read(buffer);
-        return read <= 0 ? Buffer.buffer() : Buffer.buffer(buffer.array()).slice(0, read);
+        long offset = file.size() - left;
+        var part = file.read(offset, (int) Math.min(CHUNK_BYTES, left));
+        return part.offset() == offset ? Buffer.buffer(part.data().toBytes()) : Buffer.buffer();
     }
 
     private void write(Buffer chunk) {
         if (chunk.length() == 0) {
-            // It has become shorter; only a broken connection says so, once a length was promised.
+            // It has become shorter or was trimmed; only a broken connection says so, once a length was promised.
             breakOff();
             return;
         }

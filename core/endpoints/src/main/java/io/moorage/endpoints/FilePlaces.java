@@ -22,6 +22,11 @@ public interface FilePlaces {
     /** Absent if nothing is shown there. */
     Optional<Place> find(List<String> path);
 
+    /** The offset before which a file has been trimmed. It may grow at any time. */
+    default long firstOffset(Place place) {
+        return 0;
+    }
+
     /** What stands for what, for people who look for the mistake. */
     SortedMap<String, String> all();
 }

@@ -111,8 +111,17 @@ public final class FileRoutes {
 
     private void download(RoutingContext context) {
         var path = path(context);
-        workers.executeBlocking(() -> files.open(path), false)
-                .onSuccess(file -> new Download(workers, context.request(), file).begin())
+        workers.executeBlocking(
+                        () -> {
+                            var file = files.open(path);
+                            return new Download(
+                                    workers,
+                                    context.request(),
+                                    file,
+                                    file.firstOffset().getAsLong());
+                        },
+                        false)
+                .onSuccess(Download::begin)
                 .onFailure(error -> fail(context, error, Refused.NOT_FOUND));
     }
 

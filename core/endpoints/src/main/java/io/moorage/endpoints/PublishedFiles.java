@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what its {@link FilePlaces} show. Blocks; not for loops. */
@@ -44,7 +45,27 @@ public final class PublishedFiles {
     public record Part(long offset, long size, Blob data) {}
 
     /** An open file, which the receiver closes. */
-    public record Open(String name, long size, SeekableByteChannel channel) {}
+    public record Open(String name, long size, SeekableByteChannel channel, LongSupplier firstOffset) {
+        /** Reads from the offset or, if that has been trimmed, from the oldest byte that remains. */
+        public Part read(long offset, int length) throws IOException {
+            var part = readAt(offset, length);
+            // Checked after reading, because a trim during the read turns the data into zeros.
+            for (long first = firstOffset.getAsLong(); first > part.offset(); first = firstOffset.getAsLong()) {
+                part = readAt(first, length);
+            }
+            return part;
+        }
+
+        private Part readAt(long offset, int length) throws IOException {
+            long sizeNow = channel.size();
+            var buffer = ByteBuffer.allocate(Math.clamp(sizeNow - offset, 0, length));
+            while (buffer.hasRemaining()
+                    && channel.position(offset + buffer.position()).read(buffer) >= 0) {
+                // until there is enough or the file ends
+            }
+            return new Part(offset, sizeNow, Blob.of(Arrays.copyOf(buffer.array(), buffer.position())));
+        }
+    }
 
     /** That a path names a folder where a file is needed. */
     public static final class FolderException extends IOException {
@@ -117,21 +138,22 @@ public final class PublishedFiles {
     }
 
     /**
-     * At most {@link #READ_BYTES_MAX} bytes; none from the end on.
+     * At most {@link #READ_BYTES_MAX} bytes; none from the end on. Skips trimmed output.
      *
      * @param offset -1 asks for the size alone
      */
     public Part read(String path, long offset, long length) throws IOException {
+        return read(path, offset, length, true);
+    }
+
+    private Part read(String path, long offset, long length, boolean skipTrimmed) throws IOException {
         var file = open(path);
         try (var channel = file.channel()) {
-            long from = offset < 0 ? file.size() : offset;
-            int bytes = (int) Math.max(0, Math.min(Math.min(length, READ_BYTES_MAX), file.size() - from));
-            var buffer = ByteBuffer.allocate(bytes);
-            channel.position(from);
-            while (buffer.hasRemaining() && channel.read(buffer) >= 0) {
-                // until there is enough or the file ends
+            if (offset < 0) {
+                return file.readAt(channel.size(), 0);
             }
-            return new Part(from, file.size(), Blob.of(Arrays.copyOf(buffer.array(), buffer.position())));
+            int bytes = Math.clamp(length, 0, READ_BYTES_MAX);
+            return skipTrimmed ? file.read(offset, bytes) : file.readAt(offset, bytes);
         }
     }
 
@@ -148,7 +170,7 @@ public final class PublishedFiles {
                 throw new NoSuchFileException(path);
             }
             var channel = folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
-            return new Open(name.toString(), channel.size(), channel);
+            return new Open(name.toString(), channel.size(), channel, () -> places.firstOffset(place));
         });
     }
 
@@ -167,12 +189,13 @@ public final class PublishedFiles {
                 .build();
     }
 
-    /** Answers Mesos' READ_FILE. */
+    /** Answers Mesos' READ_FILE. The response has no offset, so trimmed output reads as zeros. */
     public Message readFile(Message call) throws IOException {
         var part = read(
                 call.text("path").orElse(""),
                 Math.max(0, call.number("offset").orElse(0L)),
-                call.number("length").filter(length -> length >= 0).orElse((long) READ_BYTES_MAX));
+                call.number("length").filter(length -> length >= 0).orElse((long) READ_BYTES_MAX),
+                false);
         return Message.builder(Schema.mesosV1().message("master.Response.ReadFile"))
                 .set("size", part.size())
                 .set("data", part.data())

@@ -22,12 +22,19 @@ final class OneMachine implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home = Files.createTempDirectory("moor");
+    private final Path agentData;
     final MasterClient client;
     final MoorProcess master;
     final MoorProcess agent;
 
     /** @param agentOptions further ones, as the command line takes them */
     OneMachine(String... agentOptions) throws IOException, InterruptedException {
+        this(Optional.empty(), agentOptions);
+    }
+
+    /** Keeps the agent's data on the given disk, which the caller cleans up. */
+    OneMachine(Optional<Path> disk, String... agentOptions) throws IOException, InterruptedException {
+        agentData = disk.orElse(home).resolve("a");
         int port = freePort();
         client = new MasterClient(MasterAddress.parse("127.0.0.1:" + port, "the test"), "the test");
         master = new MoorProcess(
@@ -45,7 +52,7 @@ final class OneMachine implements AutoCloseable {
                 "--http",
                 "127.0.0.1:" + freePort(),
                 "--data",
-                home.resolve("a").toString()));
+                agentData.toString()));
         agentLine.addAll(List.of(agentOptions));
         agent = new MoorProcess(home, "agent", agentLine.toArray(String[]::new));
         try {
@@ -121,7 +128,7 @@ final class OneMachine implements AutoCloseable {
                         .arguments()
                         .filter(arguments -> List.of(arguments).contains(word))
                         .isPresent())
-                .filter(handle -> worksBelow(home, handle))
+                .filter(handle -> worksBelow(agentData, handle))
                 .findFirst();
     }
 
@@ -136,11 +143,11 @@ final class OneMachine implements AutoCloseable {
 
     long keeperPid() throws IOException {
         return Long.parseLong(
-                Files.readString(home.resolve("a/keeper/keeper.pid")).strip());
+                Files.readString(agentData.resolve("keeper/keeper.pid")).strip());
     }
 
     Path sandbox(String taskId) {
-        try (var paths = Files.walk(home.resolve("a"))) {
+        try (var paths = Files.walk(agentData)) {
             return paths.filter(Files::isDirectory)
                     .filter(path -> path.getParent().getFileName().toString().equals("runs")
                             && path.toString().contains(taskId))

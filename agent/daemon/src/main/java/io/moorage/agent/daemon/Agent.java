@@ -58,6 +58,7 @@ public final class Agent implements AutoCloseable {
             new VolumeFolders(work -> Thread.ofVirtual().name("wipe-volumes").start(work));
     private final Containerizers containerizers;
     private final OldSandboxes old;
+    private final DiskWatch disk;
     private final AgentHttp http;
     private final TaskHistory history = new TaskHistory();
     private final AtomicLong launchErrors = new AtomicLong();
@@ -106,7 +107,8 @@ public final class Agent implements AutoCloseable {
         var random = new SecureRandom();
         closers.push(DataLock.take(settings.dataDirectory()));
         long from = System.nanoTime();
-        var journal = Journal.open(settings.dataDirectory().resolve("journal"), random::nextLong);
+        var journal = Journal.openReserved(
+                settings.dataDirectory().resolve("journal"), settings.dataDirectory(), random::nextLong);
         recovery = Duration.ofNanos(System.nanoTime() - from);
         closers.push(journal);
         journal.recovery().reports().forEach(report -> LOG.warn("Journal: {}", report));
@@ -129,6 +131,8 @@ public final class Agent implements AutoCloseable {
         closers.push(loop);
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
+        disk = new DiskWatch(settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer);
+        closers.push(disk);
         http.tell(AgentRoutes.router(vertx, described(settings, info, host), host, gate(vertx, identity)));
         var desk = new SandboxDesk(settings.workDirectory(), () -> loop.image().agentId());
         link = new MasterLink(
@@ -177,7 +181,7 @@ public final class Agent implements AutoCloseable {
         return metrics;
     }
 
-    private void begin(String bootId) {
+    private void begin(String bootId) throws IOException {
         health.begin(new HealthWatch.Listener() {
             @Override
             public void on(ContainerId id, boolean healthy, boolean kill, String message) {
@@ -192,6 +196,7 @@ public final class Agent implements AutoCloseable {
         loop.start(new AgentInput.Started(bootId));
         link.start();
         old.start();
+        disk.start();
         // A link that answers pings for a loop that is dead would keep the master from acting.
         var unused = loop.ended().thenAccept(sentence -> {
             LOG.warn("The agent in '{}' stopped: {}", settings.dataDirectory(), sentence);
@@ -251,7 +256,10 @@ public final class Agent implements AutoCloseable {
             }
             case AgentOutput.CloseLink close -> link.close(close.linkId(), close.sentence());
             case AgentOutput.KeepVolumes order -> volumes.keep(order);
-            case AgentOutput.Launch launch -> containerizers.launch(launch.config());
+            case AgentOutput.Launch launch -> {
+                disk.launched(launch.config());
+                containerizers.launch(launch.config());
+            }
             case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> containerizers.remove(remove.containerId());
             case AgentOutput.Recover recover -> containerizers.recover(recover);

@@ -185,6 +185,12 @@ public record AgentSettings(
         flags.put("gc_delay", MesosDuration.format(retention.delay()));
         flags.put("gc_disk_headroom", String.valueOf(retention.diskHeadroom()));
         flags.put("disk_watch_interval", MesosDuration.format(retention.every()));
+        flags.put(
+                "enforce_container_disk_quota",
+                String.valueOf(retention.limits().enforceQuota()));
+        flags.put(
+                "container_disk_watch_interval",
+                MesosDuration.format(retention.limits().quotaInterval()));
         if (!attributes.isEmpty()) {
             flags.put("attributes", text(attributes));
         }

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a second agent off a data directory: two on one journal would destroy it. {@code agent.pid} tells people the process;
@@ -44,13 +45,22 @@ final class DataLock implements AutoCloseable {
             if (lock == null) {
                 throw used(directory);
             }
-            Files.writeString(
-                    pidFile(directory), "%d%n".formatted(ProcessHandle.current().pid()));
+            writePid(directory);
             return new DataLock(directory, channel);
         } catch (IOException | RuntimeException e) {
             HERE.remove(directory);
             close(channel);
             throw e;
+        }
+    }
+
+    /** The file is only informational, so a full disk must not prevent the start. */
+    private static void writePid(Path directory) {
+        try {
+            Files.writeString(
+                    pidFile(directory), "%d%n".formatted(ProcessHandle.current().pid()));
+        } catch (IOException e) {
+            LoggerFactory.getLogger(DataLock.class).warn("Cannot write '{}': {}", pidFile(directory), e.toString());
         }
     }
 

@@ -13,11 +13,14 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,16 +105,56 @@ final class OldSandboxes implements AutoCloseable {
     }
 
     /** Once through all sandboxes, those of earlier ids of this agent, too. */
-    void look(double diskUsage) throws IOException {
+    synchronized void look(double diskUsage) throws IOException {
         var look = new Look(retention.allowed(diskUsage), clock.instant(), last.removed, last.failed);
-        for (var agent : folders(workDirectory.resolve("slaves"))) {
-            for (var framework : folders(agent.resolve("frameworks"))) {
-                for (var task : folders(framework.resolve("executors"))) {
-                    look(task, look);
-                }
+        for (var run : all()) {
+            if (isOver(run) && isExpired(run, look)) {
+                remove(run, look);
             }
         }
         last = look;
+    }
+
+    /** Removes the sandboxes of finished tasks regardless of their age, oldest first, until there is enough space. */
+    synchronized void removeOldestUntil(BooleanSupplier enough) throws IOException {
+        var look = new Look(last.allowed, clock.instant(), last.removed, last.failed);
+        var finished = all().stream()
+                .filter(this::isOver)
+                .map(run -> Map.entry(run, finishedMillis(run)))
+                .sorted(Map.Entry.comparingByValue())
+                .toList();
+        for (var run : finished) {
+            if (enough.getAsBoolean()) {
+                look.waiting++;
+            } else {
+                remove(run.getKey(), look);
+            }
+        }
+        last = look;
+    }
+
+    /** A sandbox without a mark finished after all marked ones. */
+    private static long finishedMillis(Path run) {
+        return Files.exists(mark(run))
+                ? mark(run).toFile().lastModified()
+                : Long.MAX_VALUE / 2 + run.toFile().lastModified();
+    }
+
+    private static Path mark(Path run) {
+        return run.resolveSibling(run.getFileName() + OVER);
+    }
+
+    /** Every sandbox, whether or not its task is running. */
+    List<Path> all() throws IOException {
+        var runs = new ArrayList<Path>();
+        for (var agent : folders(workDirectory.resolve("slaves"))) {
+            for (var framework : folders(agent.resolve("frameworks"))) {
+                for (var task : folders(framework.resolve("executors"))) {
+                    runs.addAll(folders(task.resolve("runs")));
+                }
+            }
+        }
+        return runs;
     }
 
     /** By the names that Mesos has for them; from any thread. */
@@ -125,19 +168,25 @@ final class OldSandboxes implements AutoCloseable {
         return metrics;
     }
 
-    private void look(Path task, Look look) throws IOException {
-        var runs = task.resolve("runs");
-        boolean removed = false;
-        for (var run : folders(runs)) {
-            removed |= isOver(run) && removeIfOld(run, look);
+    private static void remove(Path run, Look look) {
+        try {
+            FolderRemoval.remove(run);
+            Files.deleteIfExists(mark(run));
+            look.removed++;
+            removeEmptyParents(run);
+        } catch (IOException e) {
+            LOG.warn("Cannot remove old sandbox '{}': {}", run, e.toString());
+            look.failed++;
         }
-        if (removed) {
-            try {
-                Files.deleteIfExists(runs);
-                Files.deleteIfExists(task);
-            } catch (DirectoryNotEmptyException others) {
-                LOG.debug("Keeping task directory '{}': it contains other runs.", task, others);
-            }
+    }
+
+    private static void removeEmptyParents(Path run) throws IOException {
+        var runs = run.resolveSibling("");
+        try {
+            Files.deleteIfExists(runs);
+            Files.deleteIfExists(runs.resolveSibling(""));
+        } catch (DirectoryNotEmptyException others) {
+            LOG.debug("Keeping '{}': it contains other runs.", runs, others);
         }
     }
 
@@ -149,8 +198,8 @@ final class OldSandboxes implements AutoCloseable {
         }
     }
 
-    private boolean removeIfOld(Path run, Look look) {
-        var mark = run.resolveSibling(run.getFileName() + OVER);
+    private boolean isExpired(Path run, Look look) {
+        var mark = mark(run);
         try {
             if (!Files.exists(mark)) {
                 Files.createFile(mark);
@@ -162,12 +211,9 @@ final class OldSandboxes implements AutoCloseable {
                 look.waiting++;
                 return false;
             }
-            FolderRemoval.remove(run);
-            Files.deleteIfExists(mark);
-            look.removed++;
             return true;
         } catch (IOException e) {
-            LOG.warn("Cannot remove old sandbox '{}': {}", run, e.toString());
+            LOG.warn("Cannot determine the age of sandbox '{}': {}", run, e.toString());
             look.failed++;
             return false;
         }

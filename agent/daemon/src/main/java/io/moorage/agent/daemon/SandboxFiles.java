@@ -1,16 +1,17 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.SandboxLayout;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.endpoints.FileSteps;
+import io.moorage.endpoints.PublishedFiles;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -25,6 +26,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Reads what lies in sandboxes, by {@link FileSteps}, for tasks write there as they like. Blocks; not for loops.
@@ -42,7 +44,11 @@ final class SandboxFiles {
     ToMaster.FileContent read(AgentId agentId, ToAgent.ReadFile request) {
         try {
             var sandbox = newest(agentId, request.frameworkId(), request.taskId());
-            return FileSteps.reach(sandbox, steps(request.path()), (folder, name) -> read(folder, name, request));
+            var steps = steps(request.path());
+            return FileSteps.reach(
+                    sandbox,
+                    steps,
+                    (folder, name) -> read(folder, name, request, () -> TaskLog.firstOffset(sandbox, steps)));
         } catch (IOException e) {
             return new ToMaster.FileContent(
                     request.requestId(), request.offset(), -1, Blob.EMPTY, sentence("read", request.path(), e));
@@ -88,25 +94,19 @@ final class SandboxFiles {
         return steps;
     }
 
-    private static ToMaster.FileContent read(SecureDirectoryStream<Path> folder, Path name, ToAgent.ReadFile request)
+    private static ToMaster.FileContent read(
+            SecureDirectoryStream<Path> folder, Path name, ToAgent.ReadFile request, LongSupplier firstOffset)
             throws IOException {
         var attributes = attributes(folder, name);
         if (!attributes.isRegularFile()) {
             throw new Unreadable(attributes.isDirectory() ? "is a directory" : "not a regular file");
         }
         try (var channel = folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
-            long size = channel.size();
-            long offset = Math.max(0, request.offset());
-            int length = (int) Math.min(
-                    Math.max(0, Math.min(request.length(), LinkProtocol.FILE_CHUNK_BYTES_MAX)),
-                    Math.max(0, size - offset));
-            var buffer = ByteBuffer.allocate(length);
-            channel.position(offset);
-            while (buffer.hasRemaining() && channel.read(buffer) >= 0) {
-                // until the chunk is full or the file ends
-            }
-            var data = Blob.of(Arrays.copyOf(buffer.array(), buffer.position()));
-            return new ToMaster.FileContent(request.requestId(), offset, size, data, "");
+            var part = new PublishedFiles.Open(name.toString(), channel.size(), channel, firstOffset)
+                    .read(
+                            Math.max(0, request.offset()),
+                            Math.clamp(request.length(), 0, LinkProtocol.FILE_CHUNK_BYTES_MAX));
+            return new ToMaster.FileContent(request.requestId(), part.offset(), part.size(), part.data(), "");
         }
     }
 

@@ -8,8 +8,9 @@ import java.time.Duration;
  * @param delay on an empty disk
  * @param diskHeadroom the part of the disk, from 0 to 1, that is to stay free: once less is, no sandbox is kept
  * @param every how often it is looked
+ * @param limits what a sandbox may hold while its task runs
  */
-public record SandboxRetention(Duration delay, double diskHeadroom, Duration every) {
+public record SandboxRetention(Duration delay, double diskHeadroom, Duration every, SandboxLimits limits) {
     /** Mesos' own: a week, a tenth of the disk, a minute. */
     public static final SandboxRetention DEFAULT = new SandboxRetention(Duration.ofDays(7), 0.1, Duration.ofMinutes(1));
 
@@ -19,6 +20,10 @@ public record SandboxRetention(Duration delay, double diskHeadroom, Duration eve
                     "Invalid sandbox retention settings (delay %s, disk headroom %s, check interval %s): headroom must be between 0 and 1, and durations must be positive."
                             .formatted(delay, diskHeadroom, every));
         }
+    }
+
+    public SandboxRetention(Duration delay, double diskHeadroom, Duration every) {
+        this(delay, diskHeadroom, every, SandboxLimits.DEFAULT);
     }
 
     /** @param diskUsage the part of the disk that is used, from 0 to 1 */

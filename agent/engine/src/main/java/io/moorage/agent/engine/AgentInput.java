@@ -42,6 +42,9 @@ public sealed interface AgentInput {
     /** The check of a container found this, new or not. */
     record Checked(ContainerId containerId, CheckStatus status) implements AgentInput {}
 
+    /** A container must be killed for its disk usage; the message becomes that of its terminal status. */
+    record DiskExceeded(ContainerId containerId, String message) implements AgentInput {}
+
     /** The instant of {@link AgentEngine#nextDeadline} has come. */
     record Deadline() implements AgentInput {}
 }

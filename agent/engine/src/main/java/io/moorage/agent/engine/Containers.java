@@ -6,6 +6,8 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerEvent;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,9 @@ final class Containers {
     private final Streams streams;
     private final Kills kills;
     private final Frameworks frameworks;
+
+    /** Why containers are being killed for disk usage. Not journalled, so that the kill needs no disk space. */
+    private final Map<ContainerId, String> diskKills = new HashMap<>();
 
     Containers(Timers timers, Streams streams, Kills kills, Frameworks frameworks) {
         this.timers = timers;
@@ -33,9 +38,26 @@ final class Containers {
             case ContainerEvent.Progress progress -> progressed(turn, session, held, progress);
             case ContainerEvent.Started started -> started(turn, session, held, started);
             case ContainerEvent.Exited exited ->
-                ended(turn, session, held, exited.exit(), Statuses.ended(turn, held, exited.exit(), exited.message()));
+                ended(turn, session, held, exited.exit(), exitStatus(turn, held, exited));
             case ContainerEvent.Failed failed ->
                 ended(turn, session, held, new ExitStatus.Unknown(), Statuses.failed(turn, held, failed.sentence()));
+        }
+    }
+
+    private TaskStatus exitStatus(Turn turn, HeldTask held, ContainerEvent.Exited exited) {
+        var diskKill = diskKills.get(exited.containerId());
+        return diskKill == null
+                        || held.killDeadline().isPresent()
+                        || exited.exit().equals(new ExitStatus.Exited(0))
+                ? Statuses.ended(turn, held, exited.exit(), exited.message())
+                : Statuses.diskExceeded(turn, held, exited.exit(), diskKill);
+    }
+
+    /** Kills without a grace period, during which the task would keep writing. */
+    void diskExceeded(Turn turn, AgentInput.DiskExceeded exceeded) {
+        if (held(turn, exceeded.containerId()) != null) {
+            diskKills.putIfAbsent(exceeded.containerId(), exceeded.message());
+            turn.order(new AgentOutput.Signal(exceeded.containerId(), SignalNames.SIGKILL));
         }
     }
 
@@ -107,6 +129,7 @@ final class Containers {
 
     private void ended(Turn turn, Session session, HeldTask held, ExitStatus exit, TaskStatus status) {
         var containerId = held.container().orElseThrow().containerId();
+        diskKills.remove(containerId);
         timers.cancel(Purpose.KILL, held.key());
         timers.cancel(Purpose.TIME, held.key());
         if (held.watched()) {

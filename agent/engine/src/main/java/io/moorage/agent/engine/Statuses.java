@@ -79,6 +79,12 @@ final class Statuses {
         return with(status, held.healthy(), Optional.of(exit), status.check());
     }
 
+    static TaskStatus diskExceeded(Turn turn, HeldTask held, ExitStatus exit, String message) {
+        var reason = Optional.of(StatusReason.CONTAINER_LIMITATION_DISK);
+        var status = status(turn, held, TaskState.TASK_FAILED, StatusSource.AGENT, reason, message);
+        return with(status, held.healthy(), Optional.of(exit), status.check());
+    }
+
     static TaskStatus failed(Turn turn, HeldTask held, String sentence) {
         return held.killDeadline().isPresent()
                 ? killed(turn, held, StatusSource.AGENT, Optional.of(StatusReason.TASK_KILLED_DURING_LAUNCH), sentence)

@@ -1,6 +1,7 @@
 package io.moorage.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -113,12 +114,28 @@ public final class MasterClient {
 
     /** The bytes of an answer as they come; the caller closes them. */
     public InputStream bytes(String path, String what, String remedy) {
-        HttpURLConnection connection = open("GET", path, 0);
+        return bytes(open("GET", path, 0), path, what, remedy);
+    }
+
+    private InputStream bytes(HttpURLConnection connection, String path, String what, String remedy) {
         try {
             if (connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
                 answer("GET " + path, connection).orFail(what, remedy);
             }
             return connection.getInputStream();
+        } catch (IOException broken) {
+            throw unreachable(broken);
+        }
+    }
+
+    /** Reads a part of a sandbox file; the path requests the given offset. */
+    public FilePart filePart(String path, long offset, String what, String remedy) {
+        HttpURLConnection connection = open("GET", path, READ_MILLIS_MAX);
+        try (var in = bytes(connection, path, what, remedy)) {
+            return new FilePart(
+                    connection.getHeaderFieldLong("x-moor-offset", offset),
+                    connection.getHeaderFieldLong("x-moor-size", Long.MAX_VALUE),
+                    Blob.of(in.readAllBytes()));
         } catch (IOException broken) {
             throw unreachable(broken);
         }

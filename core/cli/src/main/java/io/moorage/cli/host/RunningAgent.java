@@ -1,6 +1,7 @@
 package io.moorage.cli.host;
 
 import io.moorage.agent.daemon.Agent;
+import io.moorage.agent.daemon.DiskRelief;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.ProcessLog;
@@ -19,6 +20,7 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
             Duration masterSilence,
             ProcessLog log)
             throws InterruptedException {
+        DiskRelief.beforeStart(data, data.resolve("work"));
         return new RunningAgent(
                 AgentPart.start(
                         surroundings,

@@ -3,6 +3,7 @@ package io.moorage.cli.host;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
+import io.moorage.agent.daemon.DiskRelief;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.cli.client.Answer;
@@ -86,6 +87,9 @@ public final class Up implements AutoCloseable {
             throw new UncheckedIOException(broken);
         }
         refuseTwice(new UpFiles(flags.data()));
+        new UpFiles(flags.data())
+                .agentDirectories()
+                .forEach(data -> DiskRelief.beforeStart(data, data.resolve("work")));
         return new Up(surroundings, flags);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import io.moorage.endpoints.TrimNotice;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.vertx.core.Future;
@@ -20,6 +21,7 @@ final class FileFollower {
     private final Runnable onEnd;
     private boolean lastLook;
     private boolean ended;
+    private boolean midLine;
 
     FileFollower(
             Vertx vertx,
@@ -66,8 +68,12 @@ final class FileFollower {
             return;
         }
         int length = content.data().length();
+        long next = content.offset() + length;
+        if (content.offset() > offset) {
+            write(content.offset(), TrimNotice.of(content.offset() - offset, midLine));
+        }
         if (length > 0) {
-            write(offset + length, content.data().toBytes());
+            write(next, content.data().toBytes());
             lastLook = false;
         } else if (lastLook || !content.error().isEmpty()) {
             finish();
@@ -75,7 +81,7 @@ final class FileFollower {
         } else {
             lastLook = !files.alive(place);
         }
-        long next = offset + length;
+
         if (response.writeQueueFull()) {
             response.drainHandler(nothing -> again(next));
         } else if (length > 0) {
@@ -88,12 +94,22 @@ final class FileFollower {
     private void again(long offset) {
         if (!ended) {
             response.drainHandler(null);
-            read(offset).onSuccess(content -> take(offset, content)).onFailure(error -> finish());
+            read(offset).onSuccess(content -> take(offset, content)).onFailure(error -> retry(offset));
+        }
+    }
+
+    /** Waits for an agent that is restarting. */
+    private void retry(long offset) {
+        if (files.alive(place)) {
+            vertx.setTimer(LOOK_MILLIS, timer -> again(offset));
+        } else {
+            finish();
         }
     }
 
     /** In an event stream the bytes are base64, for they need not be text; the id is the offset to go on from. */
     private void write(long next, byte[] bytes) {
+        midLine = bytes[bytes.length - 1] != '\n';
         if (sse) {
             response.write("id: %d\nevent: data\ndata: %s\n\n"
                     .formatted(next, Base64.getEncoder().encodeToString(bytes)));

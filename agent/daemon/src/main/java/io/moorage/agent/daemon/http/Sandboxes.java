@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.SandboxLayout;
 import io.moorage.api.AgentId;
@@ -46,6 +47,11 @@ final class Sandboxes implements FilePlaces {
         var inLog = log.find(path);
         var id = agent.image().get().agentId();
         return inLog.isPresent() || id.isEmpty() ? inLog : ofRun(path, id.get());
+    }
+
+    @Override
+    public long firstOffset(Place place) {
+        return TaskLog.firstOffset(place.root(), place.steps());
     }
 
     private Optional<Place> ofRun(List<String> path, AgentId id) {

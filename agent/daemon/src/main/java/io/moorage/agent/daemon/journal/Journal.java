@@ -52,6 +52,11 @@ public final class Journal implements AutoCloseable {
         return open(directory, salts, JournalFile::create);
     }
 
+    /** Opens a journal that stays writable on a full disk, using space reserved by files in another directory. */
+    public static Journal openReserved(Path directory, Path reserveDirectory, LongSupplier salts) throws IOException {
+        return open(directory, salts, new ReservedSpace(reserveDirectory));
+    }
+
     static Journal open(Path directory, LongSupplier salts, JournalFile.Disk disk) throws IOException {
         try {
             createPrivate(directory);
@@ -188,6 +193,7 @@ public final class Journal implements AutoCloseable {
         }
         try {
             write.run();
+            disk.replenish();
         } catch (IOException e) {
             failure = failed(directory, "written", e);
             throw failure;

@@ -26,10 +26,17 @@ interface JournalFile extends AutoCloseable {
          * @throws IOException also if the file exists
          */
         JournalFile create(Path path) throws IOException;
+
+        /** Sets aside space for future files, if there is any. */
+        default void replenish() {}
     }
 
     static JournalFile create(Path path) throws IOException {
-        var channel = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        return open(path, StandardOpenOption.CREATE_NEW);
+    }
+
+    static JournalFile open(Path path, StandardOpenOption mode) throws IOException {
+        var channel = FileChannel.open(path, mode, StandardOpenOption.WRITE);
         return new JournalFile() {
             @Override
             public void write(ByteBuffer bytes) throws IOException {

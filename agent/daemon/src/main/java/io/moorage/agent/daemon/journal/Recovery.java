@@ -22,7 +22,7 @@ import java.util.List;
 public record Recovery(AgentImage image, long lastNumber, List<String> reports) {
     static final int QUARANTINED_MAX = 100;
 
-    static Recovery read(Path directory) throws IOException {
+    public static Recovery read(Path directory) throws IOException {
         return new Reading(directory).read();
     }
 

@@ -1,0 +1,22 @@
+package io.moorage.agent.daemon;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Limits on what a running task keeps in its sandbox.
+ *
+ * @param logBytesMax how much of the newest output of each stream is kept; absent to keep everything
+ * @param enforceQuota whether a task that exceeds its {@code disk} resource is killed
+ * @param quotaInterval the time between quota checks
+ */
+public record SandboxLimits(Optional<Long> logBytesMax, boolean enforceQuota, Duration quotaInterval) {
+    /** Mesos' defaults: no limits. */
+    public static final SandboxLimits DEFAULT = new SandboxLimits(Optional.empty(), false, Duration.ofSeconds(15));
+
+    public SandboxLimits {
+        if (!quotaInterval.isPositive()) {
+            throw new IllegalArgumentException("The interval between disk quota checks must be positive.");
+        }
+    }
+}

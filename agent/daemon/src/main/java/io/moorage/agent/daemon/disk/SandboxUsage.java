@@ -1,0 +1,70 @@
+package io.moorage.agent.daemon.disk;
+
+import io.moorage.api.Resources;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The disk space that a running task's sandbox occupies, without its volumes. */
+public record SandboxUsage(ContainerConfig container, long usedBytes) {
+    private static final int SANDBOXES_PER_COMMAND = 100;
+    private static final long MB = 1 << 20;
+
+    /** Runs {@code du}, as Mesos does: the JDK reports file sizes, which include holes, but not allocated blocks. */
+    public static List<SandboxUsage> measure(List<ContainerConfig> containers) throws IOException {
+        var usages = new ArrayList<SandboxUsage>();
+        for (int from = 0; from < containers.size(); from += SANDBOXES_PER_COMMAND) {
+            var bySandbox = containers.stream()
+                    .skip(from)
+                    .limit(SANDBOXES_PER_COMMAND)
+                    .collect(Collectors.toMap(ContainerConfig::sandbox, container -> container));
+            var command = new ArrayList<>(List.of("du", "-skx"));
+            command.addAll(bySandbox.keySet());
+            // Files vanish while du runs, so its errors and exit code are ignored.
+            var du = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try (var output = du.inputReader(StandardCharsets.UTF_8)) {
+                for (var line = output.readLine(); line != null; line = output.readLine()) {
+                    int tab = line.indexOf('\t');
+                    var container = bySandbox.get(line.substring(tab + 1));
+                    if (container != null) {
+                        usages.add(new SandboxUsage(container, Long.parseLong(line, 0, tab, 10) << 10));
+                    }
+                }
+            }
+        }
+        return usages;
+    }
+
+    /** The task furthest over its request, provided that evicting the tasks that are at least excessMin over would free enough. */
+    public static Optional<SandboxUsage> toEvict(List<SandboxUsage> usages, long neededBytes, long excessMin) {
+        var over =
+                usages.stream().filter(usage -> usage.excessBytes() > excessMin).toList();
+        return neededBytes <= 0
+                        || over.stream().mapToLong(SandboxUsage::usedBytes).sum() < neededBytes
+                ? Optional.empty()
+                : over.stream().max(Comparator.comparingLong(SandboxUsage::excessBytes));
+    }
+
+    /** The task's {@code disk} resource, without its persistent volumes. */
+    public static long requestedBytes(ContainerConfig container) {
+        var all = container.task().resources();
+        return Math.round(all.minus(all.persistentVolumes()).flattened().units(Resources.DISK) * MB);
+    }
+
+    public long excessBytes() {
+        return usedBytes - requestedBytes(container);
+    }
+
+    public String describe() {
+        return "task '%s' uses %d MB of disk but requested %d MB"
+                .formatted(
+                        container.task().taskId().value(), Math.ceilDiv(usedBytes, MB), requestedBytes(container) / MB);
+    }
+}

@@ -1,0 +1,110 @@
+package io.moorage.endtoend;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tasks that write too much, on a real agent. */
+@Tag("full")
+@Tag("faults")
+class TaskDiskTest {
+    private static final String WRITE_DATA = "while :; do head -c 20000000 /dev/zero >> data; sleep 1; done";
+
+    @Test
+    void shouldTrimOutputAndEnforceTheQuota() throws Exception {
+        try (var machine = new OneMachine(
+                "--runtime=process",
+                "--task-log-max=1MB",
+                "--enforce_container_disk_quota",
+                "--container_disk_watch_interval=1secs")) {
+            // when
+            start(machine, "talker", "seq 3000000; exec sleep 600");
+            var talker = machine.running("talker", "").path("id").asText();
+            start(machine, "writer", WRITE_DATA);
+
+            // then
+            awaitFailure(machine, "writer", "Disk limit exceeded");
+            var file = "/moorage/v1/tasks/%s/%s/file?path=stdout"
+                    .formatted(machine.json("/v2/info").path("frameworkId").asText(), talker);
+            var kept = machine.await(
+                    "the output is trimmed",
+                    () -> Optional.of(machine.client.filePart(file, 0, "", ""))
+                            .filter(part -> part.offset() > 21_700_000));
+            assertThat(kept.size() - kept.offset()).isGreaterThanOrEqualTo(1 << 20);
+            try (var followed = machine.client.bytes(file + "&follow", "", "")) {
+                assertThat(new String(followed.readNBytes(57), UTF_8))
+                        .matches("\\[moorage: %d bytes of output were trimmed]\n\\d{7}\n".formatted(kept.offset()));
+            }
+            assertThat(machine.running("talker", "").path("id").asText()).isEqualTo(talker);
+        }
+    }
+
+    @Test
+    @Tag("root")
+    void shouldSurviveAFullDiskWithoutFlags(@TempDir Path disk) throws Exception {
+        assumeTrue(shell(disk, "mount -t tmpfs -o size=100m tmpfs \"$PWD\"") == 0, "Mounting requires root.");
+        try (var machine = new OneMachine(Optional.of(disk), "--runtime=process", "--resources=disk:80")) {
+            // when a task prints three times the size of the disk
+            start(
+                    machine,
+                    "talker",
+                    "for i in $(seq 60); do yes | head -c 5000000; sleep .05; done; touch printed; exec sleep 600");
+            var talker = machine.running("talker", "").path("id").asText();
+            var sandbox = machine.sandbox(talker);
+            machine.await(
+                    "it has printed",
+                    () -> Optional.of(sandbox.resolve("printed")).filter(Files::exists));
+
+            // then
+            assertThat(Files.size(sandbox.resolve("stdout"))).isGreaterThan(200_000_000);
+
+            // when another task fills the disk while the agent is down
+            start(machine, "writer", "until [ -e go ]; do sleep .1; done; while :; do cat /dev/zero >> data; done");
+            var writer =
+                    machine.sandbox(machine.running("writer", "").path("id").asText());
+            machine.agent.killHard();
+            Files.createFile(writer.resolve("go"));
+            machine.await(
+                    "the disk is full",
+                    () -> Optional.of(disk.toFile().getUsableSpace()).filter(free -> free == 0));
+            machine.agent.startAgain();
+
+            // then
+            awaitFailure(machine, "writer", "Evicted");
+            machine.await("its sandbox is deleted", () -> Optional.of(writer).filter(Files::notExists));
+            assertThat(machine.running("talker", "").path("id").asText()).isEqualTo(talker);
+            assertThat(machine.agent.alive()).isTrue();
+        } finally {
+            Keepers.endBelow(disk);
+            assertThat(shell(disk, "umount -l \"$PWD\"")).isZero();
+        }
+    }
+
+    private static void start(OneMachine machine, String app, String command) throws IOException {
+        machine.post("{\"id\":\"%s\",\"cmd\":\"%s\",\"cpus\":0.1,\"mem\":256,\"disk\":10}".formatted(app, command));
+    }
+
+    private static void awaitFailure(OneMachine machine, String app, String cause) {
+        machine.await(
+                cause,
+                () -> Optional.of(machine.json("/v2/apps/" + app)
+                                .at("/app/lastTaskFailure/message")
+                                .asText())
+                        .filter(message -> message.contains(cause)));
+    }
+
+    private static int shell(Path directory, String line) throws IOException, InterruptedException {
+        return new ProcessBuilder("sh", "-c", line)
+                .directory(directory.toFile())
+                .start()
+                .waitFor();
+    }
+}
