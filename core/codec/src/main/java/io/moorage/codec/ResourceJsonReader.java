@@ -47,6 +47,11 @@ public final class ResourceJsonReader {
      * @throws IllegalArgumentException with a sentence that says which part is wrong and what to write
      */
     public static Resources read(String text) {
+        return Resources.of(entries(text));
+    }
+
+    /** Reads the resources as listed, including empty ones, which a bundle drops. */
+    public static List<Resource> entries(String text) {
         var all = new ArrayList<Resource>();
         for (var entry : array(text)) {
             all.add(new ResourceJsonReader(object(entry, text)).read());
@@ -54,7 +59,7 @@ public final class ResourceJsonReader {
                 throw wrong(text, "at most %d resources".formatted(ResourceRules.RESOURCES_MAX));
             }
         }
-        return Resources.of(all);
+        return all;
     }
 
     private static JsonNode array(String text) {

@@ -101,7 +101,7 @@ public record AgentSettings(
 
     /** Resources as {@code --resources} has them; they win name by name over what was found. */
     public AgentSettings withResources(String text) {
-        var all = ResourceText.over(resources, ResourceText.resources(text));
+        var all = ResourceText.over(resources, text);
         return with(http, insecureListen, hostname, ip, all, attributes, environment);
     }
 

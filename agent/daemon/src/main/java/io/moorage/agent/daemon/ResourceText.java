@@ -36,7 +36,7 @@ public final class ResourceText {
      * @throws IllegalArgumentException with a sentence that says which part is wrong and what to write
      */
     public static Resources resources(String text) {
-        var resources = text.strip().startsWith("[") ? configured(text) : byRole(text);
+        var resources = Resources.of(entries(text));
         ResourceRules.problem(resources).ifPresent(problem -> {
             throw new IllegalArgumentException(problem);
         });
@@ -46,10 +46,14 @@ public final class ResourceText {
         return resources;
     }
 
+    private static List<Resource> entries(String text) {
+        return text.strip().startsWith("[") ? configured(text) : byRole(text);
+    }
+
     /** What operations make is no part of a configuration. */
-    private static Resources configured(String json) {
-        var resources = ResourceJsonReader.read(json);
-        resources.special().stream()
+    private static List<Resource> configured(String json) {
+        var resources = ResourceJsonReader.entries(json);
+        resources.stream()
                 .filter(resource -> resource.kind().converted())
                 .findFirst()
                 .ifPresent(resource -> {
@@ -60,15 +64,14 @@ public final class ResourceText {
         return resources;
     }
 
-    /** What was found on a host, but of the names that the operator speaks of only what he says. */
-    public static Resources over(Resources found, Resources said) {
-        var names = said.flattened().byName().keySet();
+    /** Replaces each detected resource that the text names, even with an amount of 0. */
+    public static Resources over(Resources found, String text) {
         var rest = new TreeMap<>(found.byName());
-        rest.keySet().removeAll(names);
-        return Resources.of(rest).plus(said);
+        entries(text).forEach(resource -> rest.remove(resource.name()));
+        return Resources.of(rest).plus(resources(text));
     }
 
-    private static Resources byRole(String text) {
+    private static List<Resource> byRole(String text) {
         var all = new ArrayList<Resource>();
         values("resource", text).forEach((name, value) -> {
             if (value instanceof Value.Text) {
@@ -83,7 +86,7 @@ public final class ResourceText {
                                     value,
                                     reserved(name.substring(role + 1, name.length() - 1))));
         });
-        return Resources.of(all);
+        return all;
     }
 
     private static ResourceKind reserved(String role) {

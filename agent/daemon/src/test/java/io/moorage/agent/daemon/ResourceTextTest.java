@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ResourceTextTest {
     @Test
@@ -194,10 +195,21 @@ class ResourceTextTest {
         var found = Resources.of(8, 1024, 100);
 
         // when
-        var all = ResourceText.over(found, ResourceText.resources("cpus(web):2;mem:512"));
+        var all = ResourceText.over(found, "cpus(web):2;mem:512");
 
         // then
         assertThat(all).hasToString("disk:100; mem:512; cpus(web):2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "disk:0",
+                "disk(web):0;gpus:0",
+                "[{\"name\":\"disk\",\"type\":\"SCALAR\",\"scalar\":{\"value\":0}}]"
+            })
+    void shouldReplaceADetectedAmountWithZero(String text) {
+        assertThat(ResourceText.over(Resources.of(8, 1024, 100), text)).isEqualTo(Resources.of(8, 1024, 0));
     }
 
     @Test

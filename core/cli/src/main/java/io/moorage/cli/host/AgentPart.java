@@ -121,7 +121,7 @@ final class AgentPart {
 
     static Resources resources(Path data, String said) {
         try {
-            return ResourceText.over(Host.resources(data.resolve("work")), ResourceText.resources(said));
+            return ResourceText.over(Host.resources(data.resolve("work")), said);
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot detect host resources.",
