@@ -91,7 +91,7 @@ class AgentLinkTest {
         agent.answersPings = false;
 
         // then
-        assertThat(agent.closed).succeedsWithin(15, TimeUnit.SECONDS).asString().contains("silent");
+        assertThat(agent.closed).succeedsWithin(15, TimeUnit.SECONDS).asString().contains("missed 15 pings");
         Eventually.so("it is not connected", () -> !master.agent("host-1").getBoolean("connected"));
     }
 

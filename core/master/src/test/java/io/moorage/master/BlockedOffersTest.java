@@ -44,8 +44,8 @@ class BlockedOffersTest {
                 usual.eventTurnsMax(),
                 usual.eventChangesMax(),
                 usual.ring());
-        master = RunningMaster.start(
-                RunningMaster.config(data, Map.of("slow", slow, "calm", calm)).withLimits(patient));
+        master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("slow", slow, "calm", calm))
+                .withLimits(patient));
         assertThat(master.get("/calm/suppress").statusCode()).isEqualTo(200);
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,12 +68,14 @@ class HostileZipTest {
         "spins-timers, RUNNING, ''",
         "talks-nonsense, RESTARTING, The plugin did not keep up",
     })
+    @Tag("full")
+    @Tag("faults")
     void shouldContainWhatAPluginDoes(String mode, String state, String reason) throws IOException {
         // given
         drop(PluginZips.of(mode, StormyPlugin.class).with("classes/mode.txt", mode), "stormy.zip");
 
         // when
-        try (var master = RunningMaster.start(data, Map.of("calm", calm));
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("calm", calm)));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
             Eventually.so(
@@ -102,7 +105,6 @@ class HostileZipTest {
         drop(PluginZips.of("leaving", GoodPlugin.class).with("../../escaped.txt", "x"), "leaving.zip");
         drop(PluginZips.of("bad/id", GoodPlugin.class), "bad-id.zip");
         PluginZips.write(data.resolve("plugins/nameless.zip"), Map.of("classes/x", new byte[1]));
-        bomb(data.resolve("plugins/bomb.zip"));
 
         // when
         try (var master = RunningMaster.start(data, Map.of("calm", calm));
@@ -115,6 +117,22 @@ class HostileZipTest {
             refused(master, "leaving.zip", "'../../escaped.txt' points outside the target directory");
             refused(master, "bad-id.zip", "plugin.id is invalid");
             refused(master, "nameless.zip", "no plugin.properties at its root");
+            assertThat(agent).isNotNull();
+            goesOn(master);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("faults")
+    void shouldRefuseAZipThatUnpacksToMoreThanTheLimit() throws IOException {
+        // given
+        bomb(data.resolve("plugins/bomb.zip"));
+
+        // when
+        try (var master = RunningMaster.start(data, Map.of("calm", calm));
+                var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
+            // then
             refused(master, "bomb.zip", "unpacks to more than the limit of 536870912 bytes");
             assertThat(agent).isNotNull();
             goesOn(master);

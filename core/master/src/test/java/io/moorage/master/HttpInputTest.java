@@ -43,7 +43,7 @@ class HttpInputTest {
 
     @BeforeAll
     static void start(@TempDir Path data) throws IOException {
-        master = RunningMaster.start(data, Map.of("echo", ECHO));
+        master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("echo", ECHO)));
     }
 
     @AfterAll
@@ -184,7 +184,7 @@ class HttpInputTest {
     void shouldTearDownAFrameworkAndAnswerAfterItsCommit(@TempDir Path data) throws IOException {
         // given
         var doomed = new TestFramework("doomed");
-        try (var other = RunningMaster.start(data, Map.of("doomed", doomed))) {
+        try (var other = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("doomed", doomed)))) {
             var id = doomed.await(SchedulerEvent.Subscribed.class).frameworkId().value();
             var delete = HttpRequest.newBuilder(other.uri("/moorage/v1/frameworks/" + id))
                     .DELETE();

@@ -105,6 +105,8 @@ class MesosOperatorApiTest {
         var call = Message.builder(schema.message("master.Call"))
                 .set("type", "GET_AGENTS")
                 .build();
+        // Otherwise an offer can appear or expire between the two requests.
+        said(ofAgent("DEACTIVATE_AGENT"), 200, "");
 
         // when
         var answer = RunningMaster.HTTP.send(
@@ -114,11 +116,13 @@ class MesosOperatorApiTest {
                         .POST(BodyPublishers.ofByteArray(CODEC.encode(Encoding.PROTOBUF, call)))
                         .build(),
                 BodyHandlers.ofByteArray());
+        var json = call("{\"type\":\"GET_AGENTS\"}").body();
+        said(ofAgent("REACTIVATE_AGENT"), 200, "");
 
         // then
         assertThat(answer.headers().firstValue("content-type")).hasValue("application/x-protobuf");
         assertThat(CODEC.decode(Encoding.PROTOBUF, answer.body(), schema.message("master.Response")))
-                .hasToString(call("{\"type\":\"GET_AGENTS\"}").body());
+                .hasToString(json);
         said(call("{\"type\":\"GET_HEALTH\"}"), 200, recorded("02-get_health"));
         said(call("{\"type\":\"GET_OPERATIONS\"}"), 200, recorded("10-get_operations"));
     }

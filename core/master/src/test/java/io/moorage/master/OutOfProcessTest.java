@@ -11,9 +11,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +54,11 @@ class OutOfProcessTest {
     }
 
     private static void awaitAnswer(RunningMaster master, String path, String answer) {
-        Eventually.so("it answers", () -> master.get(path).body().equals(answer));
+        // This may span the timeout of a stuck process and the start of another JVM.
+        Eventually.so(
+                "it answers",
+                Duration.ofSeconds(90),
+                () -> master.get(path).body().equals(answer));
     }
 
     @Test
@@ -83,6 +89,8 @@ class OutOfProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldStartAProcessAgainThatWasKilledAndKeepItThereAcrossMasters() throws IOException {
         ProcessHandle second;
         try (var master = RunningMaster.start(data, Map.of())) {
@@ -136,6 +144,8 @@ class OutOfProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldGoOnWithTheOthersWhenOneBurnsItsProcessorOrItsHeap() throws IOException {
         // given
         PluginZips.of("burning", BurningPlugin.class).writeTo(data.resolve("plugins/burning.zip"));

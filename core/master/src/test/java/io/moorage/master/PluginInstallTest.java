@@ -154,7 +154,7 @@ class PluginInstallTest {
     @ParameterizedTest
     @ValueSource(strings = {"throws-in-describe", "throws-in-create", "hangs-in-describe", "hangs-in-create"})
     void shouldRunOnWithTheOldVersionWhenTheNewOneCannotBeMade(String how) throws IOException {
-        try (var master = RunningMaster.start(data, Map.of())) {
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of()))) {
             // given
             install(master, zip("keeping-1.zip", "1.0.0"));
             master.get("/keeping?put=a");
@@ -183,7 +183,7 @@ class PluginInstallTest {
     @ParameterizedTest
     @ValueSource(strings = {"throws-in-describe", "throws-in-create", "hangs-in-describe", "hangs-in-create"})
     void shouldLeaveNothingOfAPluginThatCouldNotBeInstalled(String how) throws IOException {
-        try (var master = RunningMaster.start(data, Map.of())) {
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of()))) {
             // when
             var zip = zip("keeping-1.zip", "1.0.0-" + how);
             var refused = install(master, zip);
@@ -236,7 +236,7 @@ class PluginInstallTest {
         zip("slow.zip", "1.0.0-hangs-in-create");
 
         // when
-        try (var master = RunningMaster.start(data, Map.of())) {
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of()))) {
             // then
             assertThat(rows(master, "keeping")).singleElement().asString().startsWith("UNRESPONSIVE");
         }

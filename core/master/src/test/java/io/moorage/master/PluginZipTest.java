@@ -193,7 +193,7 @@ class PluginZipTest {
             }
             return Batch.NOTHING;
         });
-        try (var master = RunningMaster.start(data, Map.of("slow", slow))) {
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("slow", slow)))) {
             slow.awaitStart();
 
             // when

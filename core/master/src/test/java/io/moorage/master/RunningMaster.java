@@ -29,9 +29,9 @@ public final class RunningMaster implements AutoCloseable {
     static final MasterConfig.Limits LIMITS = new MasterConfig.Limits(
             new EngineConfig(Duration.ofSeconds(2), Duration.ofSeconds(60)),
             new AgentLinkConfig(Duration.ofMillis(200), 15, Duration.ofSeconds(2)),
-            Duration.ofMillis(600),
-            Duration.ofSeconds(3),
-            Duration.ofSeconds(1),
+            MasterConfig.Limits.DEFAULT.callbackTimeout(),
+            MasterConfig.Limits.DEFAULT.answerTimeout(),
+            MasterConfig.Limits.DEFAULT.commitTimeout(),
             100,
             10_000,
             RingBounds.DEFAULT);
@@ -62,6 +62,21 @@ public final class RunningMaster implements AutoCloseable {
                 .withGridPort(0)
                 .withPlugins(new MasterConfig.Plugins(List.of(), hosted, Map.of(), Set.of()))
                 .withLimits(LIMITS);
+    }
+
+    /** Only for tests that wait for a timeout: on a busy machine, healthy plugins and commits can exceed these. */
+    static MasterConfig shortTimeouts(Path data, Map<String, ? extends SchedulerFactory> schedulers)
+            throws IOException {
+        return config(data, schedulers)
+                .withLimits(new MasterConfig.Limits(
+                        LIMITS.engine(),
+                        LIMITS.agentLinks(),
+                        Duration.ofMillis(600),
+                        Duration.ofSeconds(3),
+                        Duration.ofSeconds(1),
+                        LIMITS.eventTurnsMax(),
+                        LIMITS.eventChangesMax(),
+                        LIMITS.ring()));
     }
 
     static int freePort() throws IOException {

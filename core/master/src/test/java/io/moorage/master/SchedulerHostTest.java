@@ -302,7 +302,7 @@ class SchedulerHostTest {
     @Test
     void shouldCutOffAHostThatDoesNotReturnAndGoOnWithTheOthers() throws Exception {
         // given
-        try (var master = RunningMaster.start(data, Map.of("other", answering("other")));
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("other", answering("other"))));
                 var host = FakeHost.hosting(master.port(), "hangs", answering("hangs"), "p1")) {
             awaitRunning(master, "hangs");
             host.answers = false;
@@ -368,7 +368,7 @@ class SchedulerHostTest {
     @Test
     void shouldTakeNoBatchThatItDidNotAskFor() throws Exception {
         // given
-        try (var master = RunningMaster.start(data, Map.of("other", answering("other")))) {
+        try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("other", answering("other"))))) {
             var bad = new FromHost.Returned(1, Batch.of(new SchedulerCall.Put("bad", Blob.utf8("x"))));
             var framework = answering("mad");
             try (var host = FakeHost.hosting(master.port(), "mad", framework, "p1")) {

@@ -111,7 +111,7 @@ class SecuredMasterTest {
         // then
         assertThat(List.of(first.statusCode(), second.statusCode())).containsOnly(200);
         assertThat(third.statusCode()).isEqualTo(403);
-        assertThat(message(third)).contains("let 2 join").contains("moor cluster token");
+        assertThat(message(third)).contains("usage limit of 2").contains("moor cluster token");
         assertThat(first.body()).isNotEqualTo(second.body());
         assertThat(Files.readString(data.resolve("master/audit.log"))).doesNotContain(token);
     }

@@ -27,6 +27,8 @@ final class SeveralMasters implements AutoCloseable {
         this.data = data;
         this.plugins = plugins;
         this.more = more;
+        // Collect earlier tests' garbage now: a full collection can outlast the election timeout and depose the leader.
+        System.gc();
         places = freePlaces(3);
         for (var place : places) {
             start(place);

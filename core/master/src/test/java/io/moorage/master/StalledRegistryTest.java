@@ -38,7 +38,7 @@ class StalledRegistryTest {
 
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
-        var config = RunningMaster.config(data, Map.of("notes", framework));
+        var config = RunningMaster.shortTimeouts(data, Map.of("notes", framework));
         master = new RunningMaster(Master.start(config, ProcessLog.unwritten(), (dir, port) -> registry));
         master.awaitReady();
     }

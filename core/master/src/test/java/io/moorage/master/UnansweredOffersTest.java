@@ -30,7 +30,8 @@ class UnansweredOffersTest {
                 usual.eventTurnsMax(),
                 usual.eventChangesMax(),
                 usual.ring());
-        try (var master = RunningMaster.start(RunningMaster.config(data, silent).withLimits(impatient));
+        try (var master = RunningMaster.start(
+                        RunningMaster.shortTimeouts(data, silent).withLimits(impatient));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             assertThat(agent).isNotNull();
 

@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,20 +118,23 @@ class FollowerProcessTest {
     }
 
     @Test
-    void shouldEqualTheLeaderAfterThousandsOfRandomChanges() throws Exception {
+    @Tag("faults")
+    void shouldEqualTheLeaderAfterRandomChanges() throws Exception {
         // given
         lead(RingBounds.DEFAULT);
         playUntil(20);
         int follower = follower();
 
         // when
-        playUntil(CHANGES);
+        playUntil(Boolean.getBoolean("moorage.test.full") ? CHANGES : 300);
 
         // then
         assertSame(follower);
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldEqualTheLeaderWhenItJoinsLateUnderLoad() throws Exception {
         // given
         lead(new RingBounds(256, 16 * 1024, 8 * 1024 * 1024));
@@ -170,6 +174,8 @@ class FollowerProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldEqualTheLeaderAfterItFellOffTheRing() throws Exception {
         // given
         lead(new RingBounds(16, 1_000, 8 * 1024 * 1024));
@@ -193,6 +199,8 @@ class FollowerProcessTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldEqualTheLeaderWhenItComesBackAfterItWasKilled() throws Exception {
         // given
         lead(new RingBounds(64, 4_000, 8 * 1024 * 1024));

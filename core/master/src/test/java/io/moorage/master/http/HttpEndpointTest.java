@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class HttpEndpointTest {
     }
 
     @Test
+    @Tag("scenarios")
     void shouldGiveEverybodyTheSameBodyOverTlsHoweverManyAskAtOnce(@TempDir Path folder) throws Exception {
         // given
         var bytes = new byte[1 << 20];
@@ -72,7 +74,8 @@ class HttpEndpointTest {
                 new HttpClientOptions().setSsl(true).setTrustAll(true).setVerifyHost(false));
 
         // when
-        var answers = IntStream.range(0, 40)
+        int requests = Boolean.getBoolean("moorage.test.full") ? 40 : 10;
+        var answers = IntStream.range(0, requests)
                 .mapToObj(i -> client.request(HttpMethod.GET, port, "127.0.0.1", "/")
                         .compose(HttpClientRequest::send)
                         .compose(HttpClientResponse::body)

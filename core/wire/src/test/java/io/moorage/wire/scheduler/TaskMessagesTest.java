@@ -123,10 +123,10 @@ class TaskMessagesTest {
                     'health_check':{'type':'HTTP','http':{'port':80,'scheme':'ftp'}} | Task uses invalid health check: Unsupported HTTP health check scheme: 'ftp'
                     'health_check':{'type':'HTTP','http':{'port':80,'path':'x'}} | Task uses invalid health check: The path 'x' of HTTP health check must start with '/'
                     'health_check':{'type':'TCP'} | Task uses invalid health check: Expecting 'tcp' to be set for TCP health check
-                    'limits':{'disk':{'value':2}} | Task has a limit for 'disk'. Only 'cpus' and 'mem' can have one.
-                    'limits':{'mem':{'value':2}} | Task has a limit for 'mem', but asks for no 'mem'. Ask for some.
-                    'limits':{'cpus':{'value':0.5}} | Task has a limit of 0.5 for 'cpus', which is less than the 1.0 that it asks for. Raise it or ask for less.
-                    'limits':{'cpus':{'value':'NaN'}} | Task has a limit of NaN for 'cpus', which is less than the 1.0 that it asks for. Raise it or ask for less.
+                    'limits':{'disk':{'value':2}} | Task has a limit for 'disk'. Limits are only supported for 'cpus' and 'mem'.
+                    'limits':{'mem':{'value':2}} | Task has a limit for 'mem' but does not request any. Add 'mem' to its resources.
+                    'limits':{'cpus':{'value':0.5}} | Task has a limit of 0.5 for 'cpus', which is less than its request of 1.0. Raise the limit or lower the request.
+                    'limits':{'cpus':{'value':'NaN'}} | Task has a limit of NaN for 'cpus', which is less than its request of 1.0. Raise the limit or lower the request.
                     """)
     void shouldSayWhatIsWrongWithATask(String part, String sentence) {
         assertThatThrownBy(() -> read(part)).isInstanceOf(WireException.class).hasMessage(sentence);

@@ -29,6 +29,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -347,9 +348,11 @@ public abstract class ContainerizerContract {
     }
 
     @Test
+    @Tag("scenarios")
     void shouldLaunchManyAtOnce() {
         // given
-        var tasks = IntStream.range(0, 100).mapToObj(i -> shell("exit " + i)).toList();
+        int count = Boolean.getBoolean("moorage.test.full") ? 100 : 10;
+        var tasks = IntStream.range(0, count).mapToObj(i -> shell("exit " + i)).toList();
 
         // when
         tasks.forEach(containerizer::launch);
