@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** A batch job on a real master and agent that are killed in the middle of it. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("faults")
 class BatchEndToEndTest {
-    private static final int TASKS = 200;
+    private static final int TASKS = Boolean.getBoolean("moorage.test.full") ? 200 : 60;
 
     private RealUp up;
     private Path home;
@@ -78,7 +80,7 @@ class BatchEndToEndTest {
                     .as("runs of %d", index)
                     .hasSize(index % 10 == 0 ? 1 : 2);
         }
-        assertThat(terminal.run("ps").output()).containsPattern("sweep +succeeded +200/200 +0");
+        assertThat(terminal.run("ps").output()).containsPattern("sweep +succeeded +%d/%d +0".formatted(TASKS, TASKS));
 
         // when
         terminal.run("batch", "cancel", "sweep");

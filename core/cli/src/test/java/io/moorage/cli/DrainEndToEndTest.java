@@ -117,7 +117,8 @@ class DrainEndToEndTest {
         // then
         assertThat(agent(id).path("connected").asBoolean()).isFalse();
         assertThat(runsElsewhereThan(id)).isTrue();
-        assertThat(keepers()).as("keepers, of the agent that has a task alone").hasSize(1);
+        // A keeper closes its connection before its process exits.
+        up.await("only the agent with a task has a keeper", () -> keepers().size() == 1);
     }
 
     private List<ProcessHandle> keepers() {

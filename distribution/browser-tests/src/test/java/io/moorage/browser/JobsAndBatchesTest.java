@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,8 @@ class JobsAndBatchesTest extends PageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldSuspendAJobSoThatItsNextSlotsDoNotRun() throws IOException {
         // given a job of every second that runs
         createJob("frequent", EVERY_SECOND + ",\"command\":\"true\"");
@@ -153,6 +156,8 @@ class JobsAndBatchesTest extends PageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldShowWhyAPluginDoesNotRun() throws Exception {
         // given
         page.navigate(up.url() + "/#/plugins");

@@ -37,7 +37,7 @@ final class RunningUp implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Between two looks at what announces itself to nobody. */
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(20);
+    private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
 
     private final Path home = Files.createTempDirectory("moor");
     private final Path data = home.resolve("data");

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user does with services on the page, and that the server did it. */
@@ -273,6 +274,8 @@ class UserInterfaceTest extends PageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldSayThatTheConnectionIsLostAndComeBack() throws Exception {
         // given
         openService("/lasting", sleeper("/lasting", 1));

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A master and two agents on hosts of their own, as an operator sets them up, and then those who should not get in. */
 @Tag("root")
+@Tag("full")
+@Tag("scenarios")
 class ClusterOfHostsTest {
     private static final String MASTER = CabledHosts.MASTER + ":5050";
 

@@ -13,7 +13,7 @@ final class Patience {
     /** For what takes processor time by the tens of seconds on a busy machine. */
     static final Duration LONG = Duration.ofMinutes(4);
 
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(20);
+    private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
 
     private Patience() {}
 

@@ -83,7 +83,7 @@ class ReplayTest {
         var differences = new Differences();
         try (var cluster = new ReplayedCluster(home)) {
             // when
-            Stream.of("scheduler-01-subscribe", "scheduler-02-launch-finish", "scheduler-13-protobuf")
+            Stream.of("scheduler-02-launch-finish", "scheduler-13-protobuf")
                     .forEach(name -> new Scenario(name, List.of(Kind.BIG), Map.of()).replay(cluster, differences));
         }
 

@@ -120,7 +120,7 @@ class TwoLevelSchedulingTest {
     }
 
     private void resourcesAreRegistered() {
-        Eventually.so("the agent is registered", () -> shown().getBoolean("connected"));
+        awaitAgent();
         assertThat(shown().getJsonObject("resources").getDouble("cpus")).isEqualTo(4.0);
         assertThat(shown().getJsonObject("resources").getDouble("mem")).isEqualTo(4096.0);
     }
@@ -220,6 +220,11 @@ class TwoLevelSchedulingTest {
         assertThat(shown().getBoolean("connected")).isFalse();
         assertThat(master.state().getJsonArray("offers")).isEmpty();
         agent.startAgain();
+        awaitAgent();
+    }
+
+    private void awaitAgent() {
+        Eventually.so("the agent is registered", Patience.USUAL, () -> shown().getBoolean("connected"));
     }
 
     private static void end(Optional<ProcessHandle> process) {

@@ -58,6 +58,8 @@ final class MoorUp implements AutoCloseable {
     private Process moor(String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dmoorage.home=" + JAR.toAbsolutePath().getParent(),
                 "-jar",
                 JAR.toAbsolutePath().toString()));
