@@ -12,6 +12,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.LazyJson;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.function.Function;
@@ -77,7 +78,7 @@ final class JobRoutes {
 
     private static Response array(Stream<Job> jobs) {
         var body = JsonText.array();
-        jobs.map(JobJson::write).forEach(body::add);
+        jobs.map(job -> LazyJson.of(() -> JobJson.write(job))).forEach(body::add);
         return Answer.json(200, body);
     }
 

@@ -16,6 +16,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.LazyJson;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,9 @@ final class GroupRoutes {
         var json = JsonText.object().put("id", group.value());
         if (embeds(call, "group.apps")) {
             var own = json.putArray("apps");
-            apps.stream().filter(app -> group.holds(app.id())).forEach(app -> own.add(writer.info(app, call, false)));
+            apps.stream()
+                    .filter(app -> group.holds(app.id()))
+                    .forEach(app -> own.add(LazyJson.of(() -> writer.info(app, call, false))));
         }
         if (embeds(call, "group.groups")) {
             var groups = json.putArray("groups");
