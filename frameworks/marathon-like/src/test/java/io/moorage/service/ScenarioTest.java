@@ -13,6 +13,7 @@ import io.moorage.testkit.SchedulerHost;
 import io.moorage.testkit.SimTask;
 import io.moorage.workload.offer.AgentOffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -673,6 +674,30 @@ class ScenarioTest {
         return host.live(app).stream()
                 .collect(Collectors.groupingBy(
                         task -> task.info().agentId().value().substring(0, 2), Collectors.counting()));
+    }
+
+    @Test
+    void shouldDecodeAnOldVersionOnlyWhenItIsRequested() {
+        // given
+        for (var command : List.of("one", "two", "three")) {
+            host.request("PUT", "/v2/apps/web?force=true", "{'cmd':'%s','instances':0}".formatted(command));
+        }
+        var versions = host.get("/v2/apps/web/versions").get("versions");
+        var oldest = versions.get(2).asText();
+        host.committed().put("version:/web@" + Instant.parse(oldest).toEpochMilli(), Blob.utf8("{damaged"));
+
+        // when
+        host.restart();
+
+        // then
+        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).doesNotContain("version:/web");
+        assertThat(host.get("/v2/apps/web/versions/" + versions.get(1).asText())
+                        .get("cmd")
+                        .asText())
+                .isEqualTo("two");
+        assertThat(host.request("GET", "/v2/apps/web/versions/" + oldest, "").status())
+                .isEqualTo(404);
+        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).contains("unreadableRecords");
     }
 
     @Test

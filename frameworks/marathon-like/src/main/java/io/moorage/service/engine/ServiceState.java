@@ -1,10 +1,12 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
@@ -15,7 +17,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,12 +31,13 @@ public final class ServiceState {
     public static final int VERSIONS_MAX = 50;
 
     private final SortedMap<AppId, App> apps = new TreeMap<>();
-    private final Map<AppId, NavigableMap<Instant, App>> versions = new TreeMap<>();
+
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
     private final Map<AppId, AppHistory> histories = new TreeMap<>();
     private final Map<String, String> quarantine = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
+    private final AppVersions versions = new AppVersions(writer, quarantine::put);
     private final RoleUse roles = new RoleUse();
     private final Set<AppId> touched = new TreeSet<>();
 
@@ -56,9 +58,11 @@ public final class ServiceState {
         return Optional.ofNullable(apps.get(id));
     }
 
-    /** Oldest first, the current one included. */
+    /** Oldest first, the current one included. Each call decodes them and skips unreadable ones. */
     public Collection<App> versions(AppId id) {
-        return versions.getOrDefault(id, new TreeMap<>()).values();
+        return versions.oldestFirst(id).stream()
+                .flatMap(version -> versions.read(id, version).stream())
+                .toList();
     }
 
     public Optional<Instance> instance(TaskId id) {
@@ -113,29 +117,27 @@ public final class ServiceState {
 
     void put(App app) {
         keep(app);
-        writer.put(StateKey.app(app.id()), StateCodec.write(app));
-        var known = versions.computeIfAbsent(app.id(), id -> new TreeMap<>());
-        known.put(app.version(), app);
-        writer.put(StateKey.version(app), StateCodec.write(app));
-        while (known.size() > VERSIONS_MAX) {
-            writer.delete(StateKey.version(known.pollFirstEntry().getValue()));
-        }
+        var stored = Blob.utf8(JsonText.print(StateCodec.write(app)));
+        writer.put(StateKey.app(app.id()), stored);
+        versions.put(app.id(), app.version(), stored);
         touched.add(app.id());
     }
 
     private void keep(App app) {
         roles.add(app.definition().roles().role());
-        Optional.ofNullable(apps.put(app.id(), app))
-                .ifPresent(before -> roles.remove(before.definition().roles().role()));
+
+        Optional.ofNullable(apps.put(app.id(), app)).ifPresent(this::release);
+    }
+
+    private void release(App app) {
+        roles.remove(app.definition().roles().role());
     }
 
     void removeApp(AppId id) {
-        Optional.ofNullable(apps.remove(id))
-                .ifPresent(app -> roles.remove(app.definition().roles().role()));
+        Optional.ofNullable(apps.remove(id)).ifPresent(this::release);
         quarantine.remove(StateKey.app(id));
         writer.delete(StateKey.app(id));
-        Optional.ofNullable(versions.remove(id))
-                .ifPresent(all -> all.values().forEach(v -> writer.delete(StateKey.version(v))));
+        versions.remove(id);
         if (histories.remove(id) != null) {
             writer.delete(StateKey.history(id));
         }
@@ -207,11 +209,12 @@ public final class ServiceState {
     }
 
     /** From a stored record: nothing is written. */
-    void restore(App app, boolean current) {
-        if (current) {
-            keep(app);
-        }
-        versions.computeIfAbsent(app.id(), id -> new TreeMap<>()).put(app.version(), app);
+    void restore(App app) {
+        keep(app);
+    }
+
+    void restore(AppId id, Instant version, Blob stored) {
+        versions.restore(id, version, stored);
     }
 
     void restore(Instance instance) {

@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.TaskId;
 import io.moorage.service.model.AppId;
+import java.time.Instant;
 
 /** The keys of stored records. An app id has no colon and no at sign, so they are never ambiguous. */
 final class StateKey {
@@ -17,8 +18,8 @@ final class StateKey {
         return APP + id.value();
     }
 
-    static String version(App app) {
-        return VERSION + app.id().value() + "@" + app.version().toEpochMilli();
+    static String version(AppId id, Instant version) {
+        return VERSION + id.value() + "@" + version.toEpochMilli();
     }
 
     static String instance(TaskId id) {

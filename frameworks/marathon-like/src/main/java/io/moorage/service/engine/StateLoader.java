@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.state.StateReader;
+import java.time.Instant;
 import java.util.Map;
 
 /** Reads what was put. A record that cannot be read is reported and never touched again. */
@@ -12,16 +13,26 @@ public final class StateLoader {
 
     public static ServiceState load(Map<String, Blob> stored) {
         var state = new ServiceState();
-        new StateReader(StateCodec.VERSION, state::quarantine)
-                .readJson(stored, (key, json) -> restore(state, key, json));
+        var reader = new StateReader(StateCodec.VERSION, state::quarantine);
+        reader.read(stored, (key, value) -> {
+            if (key.startsWith(StateKey.VERSION)) {
+                restoreVersion(state, key, value);
+            } else {
+                reader.readJson(Map.of(key, value), (same, json) -> restore(state, key, json));
+            }
+        });
         return state;
+    }
+
+    private static void restoreVersion(ServiceState state, String key, Blob value) {
+        int at = key.lastIndexOf('@');
+        var id = new AppId(key.substring(StateKey.VERSION.length(), at));
+        state.restore(id, Instant.ofEpochMilli(Long.parseLong(key.substring(at + 1))), value);
     }
 
     private static void restore(ServiceState state, String key, JsonNode json) {
         if (key.startsWith(StateKey.APP)) {
-            state.restore(StateCodec.readApp(json), true);
-        } else if (key.startsWith(StateKey.VERSION)) {
-            state.restore(StateCodec.readApp(json), false);
+            state.restore(StateCodec.readApp(json));
         } else if (key.startsWith(StateKey.INSTANCE)) {
             state.restore(StateCodec.readInstance(json));
         } else if (key.startsWith(StateKey.DEPLOYMENT)) {

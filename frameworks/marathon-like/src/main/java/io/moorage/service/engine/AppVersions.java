@@ -1,0 +1,65 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.Blob;
+import io.moorage.service.model.AppId;
+import io.moorage.workload.state.StateReader;
+import io.moorage.workload.state.StateWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/** The stored versions of all apps. They stay encoded, sharing their bytes with the master, and are decoded on demand. */
+final class AppVersions {
+    private final Map<AppId, NavigableMap<Instant, Blob>> records = new HashMap<>();
+    private final StateWriter writer;
+    private final StateReader reader;
+
+    AppVersions(StateWriter writer, BiConsumer<String, String> quarantine) {
+        this.writer = writer;
+        this.reader = new StateReader(StateCodec.VERSION, quarantine);
+    }
+
+    List<Instant> oldestFirst(AppId id) {
+        return List.copyOf(of(id).keySet());
+    }
+
+    /** Decodes a version. Returns empty if it is unknown or unreadable. */
+    Optional<App> read(AppId id, Instant version) {
+        var stored = of(id).get(version);
+        var found = new ArrayList<App>();
+        if (stored != null) {
+            reader.readJson(
+                    Map.of(StateKey.version(id, version), stored), (key, json) -> found.add(StateCodec.readApp(json)));
+        }
+        return found.stream().findFirst();
+    }
+
+    void put(AppId id, Instant version, Blob stored) {
+        restore(id, version, stored);
+        writer.put(StateKey.version(id, version), stored);
+        var known = of(id);
+        while (known.size() > ServiceState.VERSIONS_MAX) {
+            writer.delete(StateKey.version(id, known.pollFirstEntry().getKey()));
+        }
+    }
+
+    void remove(AppId id) {
+        of(id).keySet().forEach(version -> writer.delete(StateKey.version(id, version)));
+        records.remove(id);
+    }
+
+    void restore(AppId id, Instant version, Blob stored) {
+        records.computeIfAbsent(id, absent -> new TreeMap<>()).put(version, stored);
+    }
+
+    private NavigableMap<Instant, Blob> of(AppId id) {
+        return records.getOrDefault(id, Collections.emptyNavigableMap());
+    }
+}
