@@ -113,7 +113,8 @@ final class UpVerb extends HostVerb {
                     "Moorage did not start.",
                     (ended
                                     ? "The process exited with code %d. ".formatted(process.exitValue())
-                                    : "It was not ready within %s. ".formatted(Words.duration(START_MAX)))
+                                    : "It was not ready within %s. "
+                                            .formatted(Words.duration(START_MAX.plus(files.loadAllowance()))))
                             + "Last lines of the log:\n" + Background.tail(files.log(), logBefore),
                     "Fix the error above and retry. The full log is in '%s'.".formatted(files.log()));
         }
@@ -129,7 +130,7 @@ final class UpVerb extends HostVerb {
     }
 
     private static Optional<UpFiles.Record> awaitReady(UpFiles files, Process process) throws InterruptedException {
-        long until = System.nanoTime() + START_MAX.toNanos();
+        long until = System.nanoTime() + START_MAX.plus(files.loadAllowance()).toNanos();
         while (System.nanoTime() < until) {
             Optional<UpFiles.Record> record = files.read().filter(r -> r.pid() == process.pid() && r.ready());
             if (record.isPresent() || process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {

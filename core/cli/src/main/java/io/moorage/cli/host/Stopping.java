@@ -18,6 +18,7 @@ public final class Stopping {
     public static void onSignal(
             AutoCloseable part, CompletableFuture<String> ended, Surroundings surroundings, Supplier<String> farewell)
             throws InterruptedException {
+        HeapWatchdog.start(surroundings.err());
         closeOnSignal(part, surroundings.out(), farewell, ended);
         surroundings.err().println("moor: " + ended.join());
         System.exit(1);

@@ -185,13 +185,14 @@ public final class Up implements AutoCloseable {
             throw notReady(String.valueOf(ended.getMessage()));
         } catch (TimeoutException slow) {
             Answer answer = client().get("/moorage/v1/ready");
-            throw notReady("Status after %s: %s".formatted(Words.duration(READY_MAX), answer.reason()));
+            throw notReady("Status after %s: %s"
+                    .formatted(Words.duration(READY_MAX.plus(files.loadAllowance())), answer.reason()));
         }
     }
 
     /** False where no agent is to be awaited: then the master leads, and is not called ready. */
     private boolean awaitMaster() throws InterruptedException, ExecutionException, TimeoutException {
-        long until = System.nanoTime() + READY_MAX.toNanos();
+        long until = System.nanoTime() + READY_MAX.plus(files.loadAllowance()).toNanos();
         while (true) {
             try {
                 master.ready().get(LOOK_DOWN_MILLIS, TimeUnit.MILLISECONDS);

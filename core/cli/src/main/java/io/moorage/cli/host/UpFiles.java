@@ -53,6 +53,16 @@ public record UpFiles(Path data) {
         return data.resolve("master");
     }
 
+    /** The extra time that a start may take to load the stored state: one second per MiB on disk. */
+    public Duration loadAllowance() {
+        try (var all = Files.walk(masterData().resolve("registry"))) {
+            return Duration.ofSeconds(
+                    all.mapToLong(file -> file.toFile().length()).sum() / (1024 * 1024));
+        } catch (IOException | UncheckedIOException noRegistry) {
+            return Duration.ZERO;
+        }
+    }
+
     public Path agentData(int number, int agents) {
         return data.resolve(agents == 1 ? "agent" : "agent-" + number);
     }
