@@ -234,7 +234,9 @@ class SeveralMastersTest {
 
             // then
             var last = masters.at(standbys.getLast());
-            Eventually.so("nobody leads", () -> last.get("/moorage/v1/ready").statusCode() == 503);
+            Eventually.so(
+                    "nobody leads", () -> last.get("/moorage/v1/ready").body().contains("no leader"));
+            assertThat(last.get("/moorage/v1/ready").statusCode()).isEqualTo(503);
             Eventually.so(
                     "and the state is not known",
                     () -> last.get("/moorage/v1/state").statusCode() == 503);
