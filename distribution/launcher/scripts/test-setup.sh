@@ -7,6 +7,7 @@ needs_table() {
   cat <<'TABLE'
 docker     | docker_answers   | docker.io          | start_docker  | a Docker engine (for tests that run containers)
 docker     | busybox_is_there | busybox-static     | -             | a static busybox (for test images)
+registry   | registry_there   | docker-registry    | -             | docker-registry (for tests of private images)
 browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
@@ -25,6 +26,8 @@ docker_answers() {
 busybox_is_there() { [ -x /bin/busybox ] || [ -x /usr/bin/busybox ]; }
 
 browser_is_there() { command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null; }
+
+registry_there() { command -v docker-registry >/dev/null; }
 
 shellcheck_there() { command -v shellcheck >/dev/null; }
 
@@ -90,6 +93,10 @@ meet_need() {
       if "$check"; then
         # The package started its service by itself.
         if [ "$check" = docker_answers ]; then stop_docker_service=yes; fi
+        # Debian's registry service listens on every address. The tests start their own on loopback.
+        if [ "$check" = registry_there ]; then
+          { systemctl disable --now docker-registry || service docker-registry stop; } >/dev/null 2>&1 || true
+        fi
       elif [ "$start" != - ]; then
         "$start" || true
       fi

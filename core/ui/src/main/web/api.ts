@@ -34,6 +34,7 @@ export interface Agent {
   used?: Values;
   offered?: Values;
   attributes?: Values;
+  runtimes?: { name: string; available: boolean; warning: string }[];
   tasks?: Task[];
 }
 

@@ -147,13 +147,27 @@ function agentWord(agent: Agent) {
   return agent.awaited ? <Badge word="awaiting reconnect" tone="busy" /> : <Badge word={agent.standing.toLowerCase()} tone="bad" />;
 }
 
+function runtimes(agent: Agent) {
+  if (!agent.runtimes?.length) return 'unknown';
+  return agent.runtimes.map(({ name, available, warning }) =>
+    warning ? (
+      <details key={name}>
+        <summary>{available ? `${name} (limits not enforced)` : `no ${name}`}</summary>
+        {warning}
+      </details>
+    ) : (
+      <div key={name}>{name}</div>
+    ),
+  );
+}
+
 export function AgentsPage({ view }: { view: View }) {
   const now = useNow();
   const agents = view.state?.agents ?? [];
   return (
     <>
       <h1>Agents</h1>
-      <Table title="Agents" head={['Host', 'State', 'Address', 'CPUs', 'Memory', 'Disk', 'Ports', 'Tasks', 'Attributes', 'Since']}>
+      <Table title="Agents" head={['Host', 'State', 'Address', 'CPUs', 'Memory', 'Disk', 'Ports', 'Tasks', 'Runtimes', 'Attributes', 'Since']}>
         {agents.map((agent) => (
           <tr key={agent.id}>
             <th scope="row">
@@ -168,6 +182,7 @@ export function AgentsPage({ view }: { view: View }) {
               </td>
             ))}
             <td class="number">{agent.tasks?.length ?? 0}</td>
+            <td>{runtimes(agent)}</td>
             <td>
               {Object.entries(agent.attributes ?? {})
                 .map(([name, value]) => `${name}: ${value}`)

@@ -1,7 +1,9 @@
 package io.moorage.api;
 
 import io.moorage.api.format.Compatible;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -19,6 +21,7 @@ import java.util.TreeSet;
  * @param version the agent's software version
  * @param domain the agent's fault domain, if configured
  * @param capabilities the features that the agent supports; empty for an agent of the first release
+ * @param runtimes the state of the agent's runtimes; one that is not listed is assumed to be available
  */
 public record AgentInfo(
         String hostname,
@@ -30,14 +33,31 @@ public record AgentInfo(
         Optional<FaultDomain> domain,
 
         @Compatible("An older master sends nothing that needs a capability.")
-        SortedSet<String> capabilities) {
+        SortedSet<String> capabilities,
+
+        @Compatible("An older master offers the agent for every runtime.")
+        List<RuntimeStatus> runtimes) {
     public AgentInfo {
+        runtimes = runtimes == null ? List.of() : List.copyOf(runtimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // What was written before there were domains leaves it out, and a codec then gives null.
         domain = domain == null ? Optional.empty() : domain;
         capabilities = capabilities == null || capabilities.isEmpty()
                 ? Collections.emptySortedSet()
                 : Collections.unmodifiableSortedSet(new TreeSet<>(capabilities));
+    }
+
+    /** Creates an agent that advertises no runtimes. */
+    public AgentInfo(
+            String hostname,
+            String ip,
+            int port,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            String version,
+            Optional<FaultDomain> domain,
+            SortedSet<String> capabilities) {
+        this(hostname, ip, port, resources, attributes, version, domain, capabilities, List.of());
     }
 
     /** Creates an agent that advertises no capabilities. */
@@ -71,15 +91,34 @@ public record AgentInfo(
     }
 
     /**
-     * Returns whether both descriptions have the same attributes and fault domain. When either changes, a framework
-     * that declined the agent may want it again.
+     * Returns whether both descriptions have the same attributes, fault domain and missing runtimes. When one changes,
+     * a framework that declined the agent may want it again.
      */
     public boolean isLike(AgentInfo other) {
-        return attributes.equals(other.attributes) && domain.equals(other.domain);
+        return attributes.equals(other.attributes)
+                && domain.equals(other.domain)
+                && missingRuntimes().equals(other.missingRuntimes());
     }
 
     /** Returns a copy with the given resources. */
     public AgentInfo with(Resources others) {
-        return new AgentInfo(hostname, ip, port, others, attributes, version, domain, capabilities);
+        return new AgentInfo(hostname, ip, port, others, attributes, version, domain, capabilities, runtimes);
+    }
+
+    /** Returns a copy with the given runtimes. */
+    public AgentInfo withRuntimes(List<RuntimeStatus> others) {
+        return new AgentInfo(hostname, ip, port, resources, attributes, version, domain, capabilities, others);
+    }
+
+    /** Returns the names of the runtimes that the agent reports as unavailable. */
+    public List<String> missingRuntimes() {
+        // A loop, because this runs for every offer.
+        var missing = new ArrayList<String>(0);
+        for (var runtime : runtimes) {
+            if (!runtime.available()) {
+                missing.add(runtime.name());
+            }
+        }
+        return List.copyOf(missing);
     }
 }

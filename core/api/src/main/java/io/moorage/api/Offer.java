@@ -1,6 +1,8 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,6 +12,7 @@ import java.util.TreeMap;
  * accepted, declined or rescinded.
  *
  * @param unavailability the scheduled maintenance of the agent's machine, if any
+ * @param missingRuntimes the runtimes that the agent reports as unavailable, such as {@link RuntimeStatus#DOCKER}
  */
 public record Offer(
         OfferId id,
@@ -21,12 +24,31 @@ public record Offer(
         Resources resources,
         SortedMap<String, Value> attributes,
         Optional<FaultDomain> domain,
-        Optional<Unavailability> unavailability) {
+        Optional<Unavailability> unavailability,
+
+        @Compatible("Without it, a scheduler assumes that the agent has every runtime.")
+        List<String> missingRuntimes) {
     public Offer {
+        missingRuntimes = missingRuntimes == null ? List.of() : List.copyOf(missingRuntimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // A master that knows of none leaves these out, and a codec then gives null.
         domain = domain == null ? Optional.empty() : domain;
         unavailability = unavailability == null ? Optional.empty() : unavailability;
+    }
+
+    /** Creates an offer of an agent that has every runtime. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability) {
+        this(id, frameworkId, agentId, hostname, ip, role, resources, attributes, domain, unavailability, List.of());
     }
 
     /** Creates an offer with no fault domain and no scheduled maintenance. */

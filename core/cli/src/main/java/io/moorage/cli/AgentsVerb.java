@@ -1,6 +1,7 @@
 package io.moorage.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
@@ -25,7 +26,7 @@ final class AgentsVerb extends AskingVerb {
             say("No agents are registered. Start one with 'moor agent --master HOST:PORT'.");
             return ExitCode.OK;
         }
-        var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE");
+        var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE", "RUNTIMES");
         for (JsonNode agent : agents) {
             table.row(
                     agent.path("id").asText(),
@@ -33,9 +34,11 @@ final class AgentsVerb extends AskingVerb {
                     state(agent) + maintained(agent),
                     agent.has("whyNotOffered") ? "no" : "yes",
                     agent.path("tasks").asText(),
-                    ago(agent.path("since")));
+                    ago(agent.path("since")),
+                    AgentRuntimes.available(agent));
         }
         say((Object) table);
+        AgentRuntimes.warnings(agents).forEach(warning -> say("Warning: " + warning));
         return ExitCode.OK;
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.ExitCode;
@@ -23,7 +24,7 @@ final class DoctorVerb extends AskingVerb {
 
     private static final double BYTES_PER_MIB = 1 << 20;
 
-    private record Finding(boolean good, String subject, String sentence) {}
+    private record Finding(boolean good, boolean warning, String subject, String sentence) {}
 
     private final List<Finding> findings = new ArrayList<>();
     private ExitCode worst = ExitCode.OK;
@@ -47,9 +48,14 @@ final class DoctorVerb extends AskingVerb {
         for (Finding finding : findings) {
             list.addObject()
                     .put("ok", finding.good())
+                    .put("warning", finding.warning())
                     .put("subject", finding.subject())
                     .put("sentence", finding.sentence());
-            say("%-4s %-8s %s".formatted(finding.good() ? "ok" : "BAD", finding.subject(), finding.sentence()));
+            say("%-4s %-8s %s"
+                    .formatted(
+                            finding.warning() ? "warn" : finding.good() ? "ok" : "BAD",
+                            finding.subject(),
+                            finding.sentence()));
         }
         answer(json);
         return worst;
@@ -132,6 +138,8 @@ final class DoctorVerb extends AskingVerb {
         } else {
             good("agents", Words.count(agents.size(), "agent") + " connected.");
         }
+        // Docker and root are optional, so these do not change the exit code.
+        AgentRuntimes.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "runtimes", warning)));
     }
 
     private static String missing(Answer ready) {
@@ -156,11 +164,11 @@ final class DoctorVerb extends AskingVerb {
     }
 
     private void good(String subject, String sentence) {
-        findings.add(new Finding(true, subject, sentence));
+        findings.add(new Finding(true, false, subject, sentence));
     }
 
     private void bad(String subject, String sentence) {
-        findings.add(new Finding(false, subject, sentence));
+        findings.add(new Finding(false, false, subject, sentence));
         worst = worst == ExitCode.OK ? ExitCode.REFUSED : worst;
     }
 }

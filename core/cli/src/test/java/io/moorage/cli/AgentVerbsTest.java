@@ -55,6 +55,24 @@ class AgentVerbsTest {
     }
 
     @Test
+    void shouldReportMissingRuntimesAndUnenforcedLimits() {
+        // given
+        master.answerNow("GET /moorage/v1/agents", 200, """
+                {"agents":[{"id":"c-A0","hostname":"old"},{"id":"c-A1","hostname":"new","runtimes":[
+                  {"name":"process","available":true,"warning":"No limits."},
+                  {"name":"docker","available":false,"warning":"No engine."}]}]}""");
+
+        // when
+        var result = terminal.run("agents");
+
+        // then
+        assertThat(result.output())
+                .containsPattern("old .* unknown\n")
+                .containsPattern("new .* process\n")
+                .contains("Warning: new: No limits.", "Warning: new: No engine.");
+    }
+
+    @Test
     void shouldFindAnAgentByTheEndOfItsIdOrByItsHost() {
         // given
         master.answer("POST /moorage/v1/agents/c-A0/deactivate", 200, "{}");

@@ -32,6 +32,13 @@ public final class RegistrationCheck {
                     "Cannot register the agent: its address or task list is too long (limits: %d characters, %d tasks)."
                             .formatted(LinkProtocol.HOSTNAME_LENGTH_MAX, TASKS_MAX));
         }
+        if (info.runtimes().size() > Capabilities.COUNT_MAX
+                || info.runtimes().stream()
+                        .anyMatch(runtime -> runtime.name().length() > Capabilities.NAME_LENGTH_MAX)) {
+            return Optional.of(
+                    "Cannot register the agent: it may advertise at most %d runtimes with names of %d characters."
+                            .formatted(Capabilities.COUNT_MAX, Capabilities.NAME_LENGTH_MAX));
+        }
         if (info.capabilities().size() > Capabilities.COUNT_MAX
                 || info.capabilities().stream().anyMatch(name -> name.length() > Capabilities.NAME_LENGTH_MAX)) {
             return Optional.of(

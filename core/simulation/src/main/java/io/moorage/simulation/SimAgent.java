@@ -11,6 +11,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.Epoch;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.Frame;
@@ -35,7 +36,7 @@ public final class SimAgent implements SimLink.End {
     private final SimNetwork network;
     private final SimMaster master;
     private final String name;
-    private final AgentInfo info;
+    private AgentInfo info;
     private final SimHost host;
     private final CompletionInvariant completion;
     private SimLog<JournalRecord> journal = new SimLog<>();
@@ -98,6 +99,12 @@ public final class SimAgent implements SimLink.End {
 
     AgentInfo info() {
         return info;
+    }
+
+    /** Changes the state of the host's runtimes, as when Docker starts or stops. */
+    public void advertise(List<RuntimeStatus> runtimes) {
+        info = info.withRuntimes(runtimes);
+        handle(new AgentInput.RuntimesChanged(runtimes));
     }
 
     /** Makes the edges of this agent wrong in one way. */

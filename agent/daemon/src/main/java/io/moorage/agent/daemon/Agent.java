@@ -87,7 +87,7 @@ public final class Agent implements AutoCloseable {
         var closers = new ArrayDeque<AutoCloseable>();
         try {
             var agent = new Agent(settings, runtimes, health, host, closers);
-            agent.begin(bootId);
+            agent.begin(bootId, host.runtimes());
             return agent;
         } catch (IOException | InterruptedException | RuntimeException e) {
             closeAll(closers);
@@ -181,7 +181,7 @@ public final class Agent implements AutoCloseable {
         return metrics;
     }
 
-    private void begin(String bootId) throws IOException {
+    private void begin(String bootId, RuntimeReports runtimes) throws IOException {
         health.begin(new HealthWatch.Listener() {
             @Override
             public void on(ContainerId id, boolean healthy, boolean kill, String message) {
@@ -194,6 +194,7 @@ public final class Agent implements AutoCloseable {
             }
         });
         loop.start(new AgentInput.Started(bootId));
+        runtimes.subscribe(states -> offer(new AgentInput.RuntimesChanged(states)));
         link.start();
         old.start();
         disk.start();

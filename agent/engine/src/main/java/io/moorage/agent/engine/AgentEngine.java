@@ -71,6 +71,11 @@ public final class AgentEngine {
             case AgentInput.HealthChanged changed -> containers.health(turn, session, changed);
             case AgentInput.Checked checked -> containers.checked(turn, session, checked);
             case AgentInput.DiskExceeded exceeded -> containers.diskExceeded(turn, exceeded);
+            case AgentInput.RuntimesChanged changed -> {
+                if (session.advertise(turn, changed.runtimes())) {
+                    streams.stop();
+                }
+            }
             case AgentInput.Deadline() -> deadline(turn);
         }
         image = turn.image();

@@ -3,8 +3,10 @@ package io.moorage.agent.engine;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.ToAgent;
+import java.util.List;
 
 /** What reaches an agent's engine, one at a time. */
 public sealed interface AgentInput {
@@ -44,6 +46,13 @@ public sealed interface AgentInput {
 
     /** A container must be killed for its disk usage; the message becomes that of its terminal status. */
     record DiskExceeded(ContainerId containerId, String message) implements AgentInput {}
+
+    /** The state of the agent's runtimes, at startup and after each change. */
+    record RuntimesChanged(List<RuntimeStatus> runtimes) implements AgentInput {
+        public RuntimesChanged {
+            runtimes = List.copyOf(runtimes);
+        }
+    }
 
     /** The instant of {@link AgentEngine#nextDeadline} has come. */
     record Deadline() implements AgentInput {}

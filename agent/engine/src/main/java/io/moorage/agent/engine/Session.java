@@ -1,10 +1,13 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.Epoch;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -20,12 +23,22 @@ final class Session {
         REGISTERED
     }
 
-    private final AgentConfig config;
+    private AgentInfo info;
     private Phase phase = Phase.CLOSED;
     private OptionalLong linkId = OptionalLong.empty();
 
     Session(AgentConfig config) {
-        this.config = config;
+        info = config.info();
+    }
+
+    /** Returns whether the link was closed: a master receives the runtimes only when the agent registers. */
+    boolean advertise(Turn turn, List<RuntimeStatus> runtimes) {
+        boolean outdated = !runtimes.equals(info.runtimes()) && (phase == Phase.LISTED || phase == Phase.REGISTERED);
+        info = info.withRuntimes(runtimes);
+        if (outdated) {
+            close(turn, "Registering again because the agent's runtimes changed.");
+        }
+        return outdated;
     }
 
     boolean registered() {
@@ -46,7 +59,7 @@ final class Session {
         }
         linkId = OptionalLong.of(id);
         phase = Phase.GREETED;
-        send(turn, new ToMaster.Hello(LinkProtocol.VERSION, config.info().version()));
+        send(turn, new ToMaster.Hello(LinkProtocol.VERSION, info.version()));
     }
 
     void closed() {
@@ -117,7 +130,7 @@ final class Session {
                         image.agentId(),
                         image.clusterId(),
                         bootId,
-                        config.info(),
+                        info,
                         image.agentVersion(),
                         image.converted(),
                         image.drain(),

@@ -77,12 +77,17 @@ final class AgentPart {
                 flags.retention());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         var fetcher = new Fetcher(FETCH_STALL_MAX);
+        var host = new HostRuntimes(
+                flags.runtime() == RuntimeChoice.docker
+                        ? Optional.empty()
+                        : Optional.of(CgroupIsolator.detect(isolation(data))),
+                DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK)));
         try {
             return Agent.start(
                     settings,
-                    runtimes(flags, data, users, fetcher),
+                    runtimes(host, flags, data, users, fetcher),
                     new ProbedHealth(new SandboxCommands(users)),
-                    new HostView(() -> ContainerUsage.now()::of, fetcher::metrics, log));
+                    new HostView(() -> ContainerUsage.now()::of, fetcher::metrics, log, host));
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot start the agent in '%s'.".formatted(data),
@@ -98,15 +103,16 @@ final class AgentPart {
                 : certificate.present();
     }
 
-    private static List<Containerizer> runtimes(AgentFlags flags, Path data, HostUsers users, Fetcher fetcher) {
+    private static List<Containerizer> runtimes(
+            HostRuntimes host, AgentFlags flags, Path data, HostUsers users, Fetcher fetcher) {
         var runtimes = new ArrayList<Containerizer>();
-        if (flags.runtime() != RuntimeChoice.docker) {
+        if (host.cgroups().isPresent()) {
             // The cgroup goes last: what the others put before the command then runs inside it too.
-            var isolators = List.of(new PortsIsolator(), CgroupIsolator.detect(isolation(data)));
+            var isolators = List.of(new PortsIsolator(), host.cgroups().get());
             var config = ProcessConfig.in(data.resolve("keeper")).with(users);
             runtimes.add(new ProcessContainerizer(config, isolators));
         }
-        DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK)).ifPresent(runtimes::add);
+        host.docker().ifPresent(runtimes::add);
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);
         }

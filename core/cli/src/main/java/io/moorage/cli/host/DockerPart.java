@@ -2,6 +2,7 @@ package io.moorage.cli.host;
 
 import io.moorage.agent.runtime.docker.DockerConfig;
 import io.moorage.agent.runtime.docker.DockerContainerizer;
+import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.docker.DockerEngine;
 import io.moorage.agent.runtime.docker.EngineUnavailableException;
 import io.moorage.agent.runtime.docker.LeftContainers;
@@ -21,33 +22,38 @@ import java.util.UUID;
  * ran containers before goes on to watch them whether an engine answers now or not.
  */
 final class DockerPart {
-    private static final Duration PROBE_MAX = Duration.ofSeconds(1);
+    private static final Duration PROBE_MAX = Duration.ofSeconds(5);
     private static final Path SOCKET = Path.of("/var/run/docker.sock");
     private static final String OWNER_FILE = "docker.owner";
 
     private DockerPart() {}
 
-    /** The runtime, if it was asked for or if this host has an engine; absent if neither. */
-    static Optional<DockerContainerizer> runtime(RuntimeChoice choice, Path data, String ip) {
-        return switch (choice) {
-            case process -> Optional.empty();
-            case auto -> usedBefore(data) || engineAnswers() ? Optional.of(start(data, ip)) : Optional.empty();
-            case docker -> {
-                if (DockerEngine.probe(PROBE_MAX) instanceof DockerEngine.Probe.Absent absent && !usedBefore(data)) {
-                    throw FailedException.refused(
-                            "This agent cannot run Docker containers.",
-                            absent.sentence(),
-                            "Start the Docker engine, or use --runtime process or auto.");
-                }
-                yield Optional.of(start(data, ip));
-            }
-        };
+    /** Returns the runtime, unless --runtime disables it. */
+    static Optional<DockerDiscovery> runtime(RuntimeChoice choice, Path data, String ip) {
+        if (choice == RuntimeChoice.process) {
+            return Optional.empty();
+        }
+        var docker = new DockerDiscovery(() -> probe(choice, data), () -> start(data, ip), usedBefore(data));
+        if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
+            docker.close();
+            throw FailedException.refused(
+                    "This agent cannot run Docker containers.",
+                    docker.status().warning(),
+                    "Start the Docker engine, or use --runtime process or auto.");
+        }
+        return Optional.of(docker);
     }
 
-    /** Without a socket there is nobody to ask, and asking costs a start-up a few hundred milliseconds. */
-    private static boolean engineAnswers() {
-        boolean somebody = Files.exists(SOCKET) || System.getenv("DOCKER_HOST") != null;
-        return somebody && DockerEngine.probe(PROBE_MAX) instanceof DockerEngine.Probe.Present;
+    /** Loading the Docker client takes a few hundred milliseconds, so a host with no sign of Docker skips it. */
+    private static DockerEngine.Probe probe(RuntimeChoice choice, Path data) {
+        return choice == RuntimeChoice.docker
+                        || usedBefore(data)
+                        || Files.exists(SOCKET)
+                        || System.getenv("DOCKER_HOST") != null
+                ? DockerEngine.probe(PROBE_MAX)
+                : new DockerEngine.Probe.Absent(
+                        "No Docker engine found at %s. To run tasks with an image, start Docker or set DOCKER_HOST."
+                                .formatted(SOCKET));
     }
 
     private static DockerContainerizer start(Path data, String ip) {
@@ -84,7 +90,7 @@ final class DockerPart {
     /** Ends the containers of a stopped agent; how many there were. Without an engine none runs. */
     static int end(Path data) {
         try {
-            return usedBefore(data) ? new LeftContainers(owner(data)).end() : 0;
+            return usedBefore(data) ? new LeftContainers(owner(data)).end(RecordedTasks.read(data)::gracePeriod) : 0;
         } catch (EngineUnavailableException none) {
             return 0;
         }

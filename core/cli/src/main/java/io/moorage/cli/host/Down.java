@@ -6,8 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** Ends what {@code up} started on a data directory, and nothing else. */
@@ -31,22 +36,38 @@ public final class Down {
     public Report run(boolean keepTasks, boolean purge) throws InterruptedException {
         Optional<ProcessHandle> process = files.running().flatMap(UpFiles.Record::process);
         boolean forced = process.isPresent() && stop(process.get());
-        int ended = 0;
-        int kept = 0;
-        for (Path agent : files.agentDirectories()) {
-            var tasks = new LeftTasks(agent);
-            if (keepTasks) {
-                kept += tasks.count() + DockerPart.left(agent);
-            } else {
-                ended += tasks.end() + DockerPart.end(agent);
-                CgroupIsolator.removeLeft(AgentPart.isolation(agent));
-            }
-        }
+        var agents = files.agentDirectories();
+        int ended = keepTasks ? 0 : stopTasks(agents);
+        int kept = keepTasks
+                ? agents.stream()
+                        .mapToInt(agent -> new LeftTasks(agent).count() + DockerPart.left(agent))
+                        .sum()
+                : 0;
         files.remove();
         if (purge) {
             purge();
         }
         return new Report(process.map(ProcessHandle::pid), forced, ended, kept);
+    }
+
+    /** Stops all agents' tasks in parallel, so that their grace periods overlap. */
+    private static int stopTasks(List<Path> agents) throws InterruptedException {
+        var stops = new ArrayList<Callable<Integer>>();
+        for (var agent : agents) {
+            stops.add(new LeftTasks(agent)::end);
+            stops.add(() -> DockerPart.end(agent));
+        }
+        int stopped = 0;
+        try (var threads = Executors.newCachedThreadPool()) {
+            for (var stop : threads.invokeAll(stops)) {
+                stopped += stop.get();
+            }
+        } catch (ExecutionException failed) {
+            throw FailedException.refused(
+                    "Cannot stop all tasks.", String.valueOf(failed.getCause()), "Fix the error above and retry.");
+        }
+        agents.forEach(agent -> CgroupIsolator.removeLeft(AgentPart.isolation(agent)));
+        return stopped;
     }
 
     private static boolean stop(ProcessHandle process) throws InterruptedException {

@@ -5,24 +5,31 @@ import io.moorage.agent.keeper.KeeperListener;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.keeper.SignalScope;
+import io.moorage.agent.runtime.process.ProcessShutdown;
+import io.moorage.api.ContainerId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Tasks that go on under the keeper of an agent that has stopped. */
 public final class LeftTasks {
-    private static final int SIGTERM = 15;
     private static final int SIGKILL = 9;
-    private static final Duration GRACE = Duration.ofSeconds(5);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
 
+    private final Path agentData;
     private final Path keeper;
 
     public LeftTasks(Path agentData) {
+        this.agentData = agentData;
         keeper = agentData.resolve("keeper");
     }
 
@@ -36,7 +43,7 @@ public final class LeftTasks {
     }
 
     /**
-     * Ends all of them, asked first and then forced, and their keeper.
+     * Stops all their processes, each task with its grace period, and then the keeper.
      *
      * @return how many there were
      */
@@ -44,23 +51,37 @@ public final class LeftTasks {
         if (!Files.exists(keeper)) {
             return 0;
         }
+        var recorded = RecordedTasks.read(agentData);
         var exits = new Semaphore(0);
         var gone = new CountDownLatch(1);
         try (var client = connect(exits, gone)) {
-            List<KeeperTask> tasks = running(client);
-            signal(client, tasks, SIGTERM, SignalScope.GROUP);
-            boolean allEnded = exits.tryAcquire(tasks.size(), GRACE.toMillis(), TimeUnit.MILLISECONDS);
-            // What a task left behind in its session goes too, whether it itself heard or not.
-            signal(client, allEnded ? tasks : running(client), SIGKILL, SignalScope.SESSION);
-            if (!allEnded) {
-                awaitNoneRunning(client, exits);
+            var process = keeperProcess();
+            var pids = new HashMap<ContainerId, Long>();
+            if (process.isPresent()) {
+                running(client)
+                        .forEach(task -> pids.put(new ContainerId(task.id().value()), (long)
+                                task.identity().pid()));
             }
+            int stopped = new ProcessShutdown(recorded.processTasks(pids), process, RecordedTasks.GRACE_DEFAULT).run();
+            awaitNoneRunning(client, exits);
             var answered = client.shutdown(true);
             // A keeper that does not say farewell is not waited for longer: its tasks have ended.
             var farewell = gone.await(ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS);
-            return tasks.size();
+            return stopped;
         } catch (KeeperUnavailableException none) {
-            return 0;
+            return new ProcessShutdown(recorded.processTasks(Map.of()), Optional.empty(), Duration.ZERO).run();
+        }
+    }
+
+    /** Checks the command line, because the pids of a keeper in another pid namespace name other processes here. */
+    private Optional<ProcessHandle> keeperProcess() {
+        try {
+            long pid = Long.parseLong(
+                    Files.readString(keeper.resolve("keeper.pid")).strip());
+            var commandLine = Files.readString(Path.of("/proc/" + pid + "/cmdline"), StandardCharsets.ISO_8859_1);
+            return commandLine.contains("io.moorage.agent.keeper.") ? ProcessHandle.of(pid) : Optional.empty();
+        } catch (IOException | NumberFormatException unknown) {
+            return Optional.empty();
         }
     }
 
@@ -70,15 +91,10 @@ public final class LeftTasks {
         while (!running(client).isEmpty() && System.nanoTime() < until) {
             exits.drainPermits();
             if (!exits.tryAcquire(100, TimeUnit.MILLISECONDS)) {
-                signal(client, running(client), SIGKILL, SignalScope.SESSION);
+                for (var task : running(client)) {
+                    var unused = client.signal(task.id(), SIGKILL, SignalScope.SESSION);
+                }
             }
-        }
-    }
-
-    private static void signal(KeeperClient client, List<KeeperTask> tasks, int signal, SignalScope scope)
-            throws KeeperUnavailableException {
-        for (KeeperTask task : tasks) {
-            var unused = client.signal(task.id(), signal, scope);
         }
     }
 

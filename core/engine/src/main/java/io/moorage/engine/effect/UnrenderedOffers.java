@@ -66,6 +66,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
                 resources,
                 info.attributes(),
                 info.domain(),
-                state.decided().maintenance().windowOf(info));
+                state.decided().maintenance().windowOf(info),
+                info.missingRuntimes());
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.master.http;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Resource;
 import io.moorage.api.ResourceOperation;
@@ -192,11 +193,23 @@ final class AgentRoutes {
         live.map(known -> known.info().resources())
                 .filter(has -> !has.special().isEmpty())
                 .ifPresent(has -> json.put("resourcesByKind", new JsonArray(ResourceJsonWriter.text(has))));
+        live.ifPresent(known -> json.put("runtimes", runtimes(known.info())));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
         agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
         live.flatMap(known -> state.decided().maintenance().windowOf(known.info()))
                 .ifPresent(window -> json.put("maintenance", MaintenanceRoutes.json(window)));
         state.whyNotOffered(agent.id()).ifPresent(why -> json.put("whyNotOffered", why));
+        return json;
+    }
+
+    static JsonArray runtimes(AgentInfo agent) {
+        var json = new JsonArray();
+        for (var runtime : agent.runtimes()) {
+            json.add(new JsonObject()
+                    .put("name", runtime.name())
+                    .put("available", runtime.available())
+                    .put("warning", runtime.warning()));
+        }
         return json;
     }
 }

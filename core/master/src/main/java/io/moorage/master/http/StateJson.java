@@ -112,6 +112,8 @@ final class StateJson {
                 out.writeString(capability);
             }
             out.writeEndArray();
+            out.writeFieldName("runtimes");
+            out.writeRawValue(AgentRoutes.runtimes(known.info()).encode());
             writeResources("resources", known.info().resources());
             writeResources("used", known.used());
             writeResources("offered", sum(offersByAgent.getOrDefault(agent.id(), List.of())));

@@ -127,6 +127,11 @@ public final class AgentOffer {
         return leaving;
     }
 
+    /** Returns whether the agent can use a runtime. True if the agent does not advertise its runtimes. */
+    public boolean hasRuntime(String name) {
+        return !first.missingRuntimes().contains(name);
+    }
+
     /** Returns an attribute as text, or the agent's hostname for {@link #HOSTNAME}. */
     public Optional<String> attribute(String name) {
         return name.equals(HOSTNAME)

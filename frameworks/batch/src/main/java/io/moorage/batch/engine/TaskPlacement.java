@@ -9,6 +9,7 @@ import io.moorage.workload.offer.AttributeDecider;
 import io.moorage.workload.offer.OfferMatcher;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
+import io.moorage.workload.offer.RuntimeDecider;
 import io.moorage.workload.offer.ScalarDecider;
 import io.moorage.workload.offer.StayingDecider;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.List;
 /** Launches tasks on the offers of one event. */
 final class TaskPlacement implements Placement<Job, String, JobDefinition> {
     static final OfferMatcher<JobDefinition> MATCHER = new OfferMatcher<>(List.of(
+            new RuntimeDecider<>(job -> job.container().isPresent()),
             new StayingDecider<>(),
             new AttributeDecider<>(JobDefinition::constraints),
             new ScalarDecider<>(JobDefinition::sizes, JobDefinition::claim)));

@@ -9,6 +9,7 @@ import io.moorage.workload.offer.AttributeDecider;
 import io.moorage.workload.offer.OfferMatcher;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
+import io.moorage.workload.offer.RuntimeDecider;
 import io.moorage.workload.offer.ScalarDecider;
 import io.moorage.workload.offer.StayingDecider;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
 /** Launches runs on the offers of one event. */
 final class RunPlacement implements Placement<Run, Demand, JobDefinition> {
     static final OfferMatcher<JobDefinition> MATCHER = new OfferMatcher<>(List.of(
+            new RuntimeDecider<>(job -> job.command().container().isPresent()),
             new StayingDecider<>(),
             new AttributeDecider<>(JobDefinition::constraints),
             new ScalarDecider<>(JobDefinition::sizes, JobDefinition::claim)));

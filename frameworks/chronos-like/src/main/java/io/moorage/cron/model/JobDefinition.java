@@ -73,10 +73,10 @@ public record JobDefinition(
     public record Labels(String owner, String ownerName, String description, String runAsUser) {}
 
     /** What an agent must have for a run: of jobs that are alike in this, what does not fit for one fits for none. */
-    public record Demand(Sizes sizes, Role role, List<AttributeConstraint> constraints) {}
+    public record Demand(Sizes sizes, Role role, List<AttributeConstraint> constraints, boolean image) {}
 
     public Demand demand() {
-        return new Demand(sizes, role, constraints);
+        return new Demand(sizes, role, constraints, command.container().isPresent());
     }
 
     public RoleClaim claim() {

@@ -5,6 +5,7 @@ import io.moorage.service.model.Constraint.Operator;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.BoundedPattern;
 import io.moorage.workload.offer.Decider;
+import io.moorage.workload.offer.RuntimeDecider;
 import io.moorage.workload.offer.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,13 @@ import java.util.stream.Collectors;
 
 /** Compares the agent's hostname and attributes with the app's constraints and with where its instances are. */
 final class ConstraintDecider implements Decider<Candidate> {
+    /** The implicit constraint of every app. Agents that fail it do not count as groups. */
+    private static final RuntimeDecider<Candidate> RUNTIME = new RuntimeDecider<>(candidate -> candidate
+            .app()
+            .container()
+            .filter(container -> !container.image().isEmpty())
+            .isPresent());
+
     @Override
     public String name() {
         return "constraints";
@@ -20,6 +28,9 @@ final class ConstraintDecider implements Decider<Candidate> {
 
     @Override
     public Verdict decide(Candidate candidate, AgentOffer offer) {
+        if (RUNTIME.decide(candidate, offer) instanceof Verdict.No missing) {
+            return missing;
+        }
         for (var constraint : candidate.app().constraints()) {
             var verdict = decide(candidate, constraint, offer);
             if (verdict instanceof Verdict.No) {
@@ -66,6 +77,7 @@ final class ConstraintDecider implements Decider<Candidate> {
 
     private static Groups groups(Constraint constraint, List<String> others, Candidate candidate) {
         var known = candidate.offered().stream()
+                .filter(offer -> RUNTIME.decide(candidate, offer) instanceof Verdict.Yes)
                 .map(offer -> value(constraint, offer))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.RuntimeReports;
 import io.moorage.endpoints.ProcessLog;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,11 +13,21 @@ import java.util.function.Supplier;
  * @param usage begins a look at what containers use now: by the first process of one, its numbers by Mesos' names, none where it does not run. May block
  * @param counted what runtimes have counted since the agent's start, by Mesos' names of metrics
  * @param log of this process
+ * @param runtimes the state of the host's runtimes
  */
 public record HostView(
         Supplier<LongFunction<SortedMap<String, Number>>> usage,
         Supplier<SortedMap<String, Double>> counted,
-        ProcessLog log) {
+        ProcessLog log,
+        RuntimeReports runtimes) {
+    /** Creates a view that reports no runtimes. */
+    public HostView(
+            Supplier<LongFunction<SortedMap<String, Number>>> usage,
+            Supplier<SortedMap<String, Double>> counted,
+            ProcessLog log) {
+        this(usage, counted, log, RuntimeReports.NONE);
+    }
+
     /** Nothing is measured, and the log is no file. */
     public static HostView blind() {
         return new HostView(() -> pid -> new TreeMap<>(), TreeMap::new, ProcessLog.unwritten());

@@ -73,6 +73,11 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /** Reads the journal of a stopped agent without changing it. */
+    public static AgentImage read(Path directory) throws IOException {
+        return Files.isDirectory(directory) ? Recovery.read(directory).image() : AgentImage.EMPTY;
+    }
+
     /** Tasks' environments hold secrets, and the journal holds those. */
     private static void createPrivate(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {

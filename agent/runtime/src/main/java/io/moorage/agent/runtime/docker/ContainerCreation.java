@@ -154,6 +154,7 @@ final class ContainerCreation {
         all.putAll(container.task().command().environment());
         all.putAll(parameters);
         all.put("MESOS_SANDBOX", ContainerMounts.SANDBOX);
+        all.put("MESOS_CONTAINER_NAME", ContainerLabels.name(config.owner(), container.containerId()));
         all.put(TOKEN, container.token());
         return all.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())

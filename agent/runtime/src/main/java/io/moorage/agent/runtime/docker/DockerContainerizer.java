@@ -81,6 +81,12 @@ public final class DockerContainerizer implements Containerizer {
         });
     }
 
+    /** Whether the engine's event stream is broken. May be called from any thread. */
+    boolean disconnected() {
+        var watching = watch;
+        return watching != null && watching.disconnected();
+    }
+
     private DockerContainer container(ContainerConfig container, Stage stage) {
         var name = ContainerLabels.name(config.owner(), container.containerId());
         var log = new SandboxLog(engine, name, Path.of(container.sandbox()), config);

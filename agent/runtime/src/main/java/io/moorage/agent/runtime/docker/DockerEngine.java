@@ -2,11 +2,14 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.core.DockerClientConfigDelegate;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +49,15 @@ public final class DockerEngine implements AutoCloseable {
                 .maxConnections(CONNECTIONS_MAX)
                 .connectionTimeout(CONNECT_MAX)
                 .build();
-        client = DockerClientImpl.getInstance(config, http);
+        client = DockerClientImpl.getInstance(
+                new DockerClientConfigDelegate(config) {
+                    // The default rejects valid image names and caches credentials. Each pull supplies its own.
+                    @Override
+                    public @Nullable AuthConfig effectiveAuthConfig(String image) {
+                        return null;
+                    }
+                },
+                http);
         watchdog = new ScheduledThreadPoolExecutor(
                 1, Thread.ofPlatform().daemon().name("docker-call-watchdog").factory());
         watchdog.setRemoveOnCancelPolicy(true);
@@ -86,7 +98,7 @@ public final class DockerEngine implements AutoCloseable {
     }
 
     private static String absent(String why) {
-        return "Cannot reach a Docker engine (%s). To run tasks with an image, start Docker or set DOCKER_HOST to its address."
+        return "Cannot reach a Docker engine (%s). To run tasks with an image, start Docker and give the agent's user access to its socket, or set DOCKER_HOST to its address."
                 .formatted(why);
     }
 
@@ -101,6 +113,21 @@ public final class DockerEngine implements AutoCloseable {
                 .method(DockerHttpClient.Request.Method.GET)
                 .path(path)
                 .build());
+    }
+
+    /** Sends a short POST request and returns whether it succeeded. */
+    boolean post(String path, String json) throws EngineUnavailableException {
+        var request = DockerHttpClient.Request.builder()
+                .method(DockerHttpClient.Request.Method.POST)
+                .path(path)
+                .putHeader("Content-Type", "application/json")
+                .bodyBytes(json.getBytes(StandardCharsets.UTF_8))
+                .build();
+        return call(docker -> {
+            try (var response = http.execute(request)) {
+                return response.getStatusCode() / 100 == 2;
+            }
+        });
     }
 
     /** One short call; a thread that waits for longer than the deadline is interrupted, which closes its connection. */

@@ -63,11 +63,11 @@ final class DockerStart {
             } catch (NotFoundException e) {
                 return new Outcome.ImageMissing();
             }
-            return fresh ? run(name) : runUnlessItRan(name);
+            return fresh ? run(container, name) : runUnlessItRan(container, name);
         } catch (IllegalArgumentException e) {
             return failed(container, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return failed(container, "failed to create a directory for the container (%s)".formatted(e));
+            return failed(container, "failed to prepare a directory for the container (%s)".formatted(e));
         } catch (DockerException e) {
             return failed(
                     container,
@@ -81,6 +81,7 @@ final class DockerStart {
         var create = engine.streams()
                 .createContainerCmd(container.task().container().orElseThrow().image());
         creation.describe(container, isolation, create);
+        ShellTermination.install(create);
         try {
             engine.call(docker -> create.exec());
             return true;
@@ -90,15 +91,20 @@ final class DockerStart {
     }
 
     /** What ran once is not started again. A name that is taken by nothing is an earlier try that the engine still works at. */
-    private Outcome runUnlessItRan(String name) throws EngineUnavailableException {
+    private Outcome runUnlessItRan(ContainerConfig container, String name)
+            throws IOException, EngineUnavailableException {
         var before = EngineState.ask(engine, name);
         if (before instanceof EngineState.Absent) {
             throw new EngineUnavailableException("container creation is still in progress");
         }
-        return before instanceof EngineState.Created ? run(name) : new Outcome.Started(before);
+        return before instanceof EngineState.Created ? run(container, name) : new Outcome.Started(before);
     }
 
-    private Outcome run(String name) throws EngineUnavailableException {
+    private Outcome run(ContainerConfig container, String name) throws IOException, EngineUnavailableException {
+        var uid = ContainerUser.uid(engine, name);
+        if (uid.isPresent() && uid.get() != 0) {
+            SandboxAccess.grant(container, uid.get());
+        }
         try {
             engine.call(docker -> docker.startContainerCmd(name).exec());
         } catch (NotModifiedException e) {

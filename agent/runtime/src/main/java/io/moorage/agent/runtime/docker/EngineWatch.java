@@ -33,7 +33,7 @@ final class EngineWatch implements AutoCloseable {
     private final Thread thread;
     private volatile @Nullable Stream open;
     private volatile String since = BEGINNING;
-    private boolean outOfSight;
+    private volatile boolean outOfSight;
 
     /** @param connected events flow from now on, and whatever happened before is to be asked */
     EngineWatch(DockerEngine engine, String owner, Consumer<Event> heard, Runnable connected) {
@@ -61,6 +61,10 @@ final class EngineWatch implements AutoCloseable {
         } catch (InterruptedException e) {
             LOG.debug("Closed.");
         }
+    }
+
+    boolean disconnected() {
+        return outOfSight;
     }
 
     private void lost(String why) {

@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limitation;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EngineWork implements AutoCloseable {
     static final int SIGKILL = 9;
+    private static final int SIGTERM = 15;
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineWork.class);
     private static final int PULLS_MAX = 2;
@@ -47,7 +49,7 @@ final class EngineWork implements AutoCloseable {
         this.isolators = isolators;
         this.config = config;
         starting = new DockerStart(engine, isolators, config);
-        images = new Images(engine, config.pullDeadline());
+        images = new Images(engine, config.pullDeadline(), new RegistryCredentials(System.getenv()));
         starters = threads("docker-start-", config.startsMax());
     }
 
@@ -98,7 +100,7 @@ final class EngineWork implements AutoCloseable {
         }
 
         private void pull(String image, boolean forced) throws InterruptedException {
-            patiently(() -> images.pull(image, forced, progress)
+            patiently(() -> images.pull(image, Path.of(container.sandbox()), forced, progress)
                     .ifPresentOrElse(
                             why -> outcome.accept(failed(why)),
                             () -> submit(starters, () -> patiently(() -> outcome.accept(run())))));
@@ -191,6 +193,9 @@ final class EngineWork implements AutoCloseable {
     void kill(String name, int signal, Runnable notRunning, Runnable unanswered) {
         submit(orders, () -> {
             try {
+                if (signal == SIGTERM && ShellTermination.signalAll(engine, name)) {
+                    return;
+                }
                 engine.call(docker -> docker.killContainerCmd(name)
                         .withSignal(Integer.toString(signal))
                         .exec());

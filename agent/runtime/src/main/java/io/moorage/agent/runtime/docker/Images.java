@@ -3,6 +3,8 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.PullResponseItem;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,9 +19,11 @@ final class Images {
 
     private final DockerEngine engine;
     private final Duration pullDeadline;
+    private final RegistryCredentials credentials;
     private final Map<String, Object> pulls = new ConcurrentHashMap<>();
 
-    Images(DockerEngine engine, Duration pullDeadline) {
+    Images(DockerEngine engine, Duration pullDeadline, RegistryCredentials credentials) {
+        this.credentials = credentials;
         this.engine = engine;
         this.pullDeadline = pullDeadline;
     }
@@ -38,34 +42,52 @@ final class Images {
      * @param forced also when it is there
      * @return why it is not there, and what to do; empty if it is
      */
-    Optional<String> pull(String image, boolean forced, Consumer<String> progress) throws EngineUnavailableException {
+    Optional<String> pull(String image, Path sandbox, boolean forced, Consumer<String> progress)
+            throws EngineUnavailableException {
         synchronized (pulls.computeIfAbsent(image, name -> new Object())) {
             if (!forced && present(image)) {
                 return Optional.empty();
             }
             progress.accept("Pulling image '%s'.".formatted(image));
-            var pulling = new Pulling(image, progress);
             try {
-                engine.streams().pullImageCmd(withTag(image)).exec(pulling);
-                if (!pulling.awaitCompletion(pullDeadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return missing(image, "timed out after " + pullDeadline);
-                }
+                var login = credentials.find(image, sandbox);
+                return download(image, login, progress)
+                        .flatMap(why -> missing(image, why + "; " + login.description()));
+            } catch (IOException e) {
+                return Optional.of(
+                        "the credentials for image '%s' cannot be read: %s".formatted(image, e.getMessage()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new EngineUnavailableException("the agent is stopping", e);
-            } catch (RuntimeException e) {
-                return missing(image, String.valueOf(e.getMessage()).strip());
-            } finally {
-                pulling.stop();
             }
-            return pulling.problem.isEmpty() && present(image) ? Optional.empty() : missing(image, pulling.problem);
         }
+    }
+
+    /** Returns the error, if any. */
+    private Optional<String> download(String image, RegistryCredentials.Login login, Consumer<String> progress)
+            throws EngineUnavailableException, InterruptedException {
+        var pulling = new Pulling(image, progress);
+        try {
+            var request = engine.streams().pullImageCmd(withTag(image));
+            login.credentials().ifPresent(request::withAuthConfig);
+            if (!request.exec(pulling).awaitCompletion(pullDeadline.toMillis(), TimeUnit.MILLISECONDS)) {
+                return Optional.of("timed out after " + pullDeadline);
+            }
+        } catch (RuntimeException e) {
+            return Optional.of(String.valueOf(e.getMessage()).strip());
+        } finally {
+            pulling.stop();
+        }
+        if (!pulling.problem.isEmpty()) {
+            return Optional.of(pulling.problem);
+        }
+        return present(image) ? Optional.empty() : Optional.of("the image is still missing after the pull");
     }
 
     private static Optional<String> missing(String image, String why) {
         return Optional.of(
-                "image '%s' cannot be pulled (%s). Check the image name and the connection to the registry, or import the image on this host with 'docker load'"
-                        .formatted(image, why.isEmpty() ? "the image is still missing after the pull" : why));
+                "image '%s' cannot be pulled (%s). Check the image name and the connection to the registry, run 'docker login' as the agent's user, or import the image on this host with 'docker load'"
+                        .formatted(image, why));
     }
 
     /** Without a tag an engine would pull all there are. */
@@ -115,7 +137,7 @@ final class Images {
         private void stop() {
             try {
                 close();
-            } catch (java.io.IOException e) {
+            } catch (IOException e) {
                 problem = problem.isEmpty() ? String.valueOf(e.getMessage()) : problem;
             }
         }

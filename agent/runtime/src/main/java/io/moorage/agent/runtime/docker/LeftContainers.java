@@ -1,16 +1,22 @@
 package io.moorage.agent.runtime.docker;
 
+import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
+import io.moorage.api.ContainerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Containers that go on under the engine when their agent has stopped. Every call blocks for the engine's answer. */
 public final class LeftContainers {
     private static final Duration CALL_MAX = Duration.ofSeconds(60);
-    private static final int GRACE_SECONDS = 5;
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Map<String, String> labels;
 
@@ -27,31 +33,51 @@ public final class LeftContainers {
     }
 
     /**
-     * Ends and removes all of them: asked first, forced after a few seconds.
+     * Stops all of them in parallel, each with its grace period, and removes them.
      *
      * @return how many ran
      */
-    public int end() throws EngineUnavailableException {
+    public int end(Function<ContainerId, Duration> gracePeriods) throws EngineUnavailableException {
         try (var engine = new DockerEngine(Optional.empty(), CALL_MAX)) {
             var running = list(engine, false);
-            for (var container : running) {
-                ignoringGone(engine, container.getId(), true);
+            try (var threads = Executors.newCachedThreadPool()) {
+                for (var container : running) {
+                    var grace = ContainerLabels.containerId(container.getLabels())
+                            .map(gracePeriods)
+                            .orElse(Duration.ZERO);
+                    threads.execute(() -> stop(engine, container.getId(), grace));
+                }
             }
             for (var container : list(engine, true)) {
-                ignoringGone(engine, container.getId(), false);
+                try {
+                    engine.call(docker -> docker.removeContainerCmd(container.getId())
+                            .withForce(true)
+                            .exec());
+                } catch (NotFoundException | ConflictException gone) {
+                    // It is already removed, or being removed.
+                }
             }
             return running.size();
         }
     }
 
-    /** A container that somebody else ended or removed meanwhile is as it should be. */
-    private static void ignoringGone(DockerEngine engine, String id, boolean stop) throws EngineUnavailableException {
+    private static void stop(DockerEngine engine, String id, Duration grace) {
         try {
-            engine.call(docker -> stop
-                    ? docker.stopContainerCmd(id).withTimeout(GRACE_SECONDS).exec()
-                    : docker.removeContainerCmd(id).withForce(true).exec());
-        } catch (DockerException gone) {
-            // what was wanted
+            if (ShellTermination.signalAll(engine, id)) {
+                long until = System.nanoTime() + grace.toNanos();
+                while (until - System.nanoTime() > 0 && EngineState.ask(engine, id) instanceof EngineState.Running) {
+                    LockSupport.parkNanos(POLL.toNanos());
+                }
+                engine.call(docker -> docker.killContainerCmd(id).exec());
+            } else {
+                int seconds = Math.toIntExact(Math.ceilDiv(grace.toMillis(), 1000));
+                engine.call(
+                        CALL_MAX.plus(grace),
+                        docker ->
+                                docker.stopContainerCmd(id).withTimeout(seconds).exec());
+            }
+        } catch (DockerException | EngineUnavailableException e) {
+            // It has exited, or the forced removal that follows kills it.
         }
     }
 

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every {@link Containerizer} promises. A test of one extends this; its tasks need {@code /bin/sh}, {@code sleep} and {@code setsid}. */
 public abstract class ContainerizerContract {
@@ -164,6 +166,77 @@ public abstract class ContainerizerContract {
 
         // then
         assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sh worker.sh",
+                "sh worker.sh; touch continued",
+                "sh worker.sh & wait",
+                "(setsid sh worker.sh &); sleep 600",
+                "setsid env -i /bin/sh worker.sh & wait",
+                "exec sh worker.sh"
+            })
+    void shouldLetEveryProcessFinishAfterSigterm(String command) throws IOException {
+        // given
+        var task = stoppingWorker(command);
+
+        // when
+        go(task);
+        events.exited(task.containerId());
+
+        // then
+        assertThat(Path.of(task.sandbox(), "finished")).exists();
+        assertThat(Path.of(task.sandbox(), "continued")).doesNotExist();
+    }
+
+    @Test
+    void shouldKeepGracePeriodAcrossAgentRestart() throws IOException {
+        // given
+        var task = stoppingWorker("sh worker.sh & wait");
+
+        // when
+        reopen(List.of(task));
+        var later = shell("true");
+        containerizer.launch(later);
+        events.exited(later.containerId());
+        go(task);
+        events.exited(task.containerId());
+
+        // then
+        assertThat(Path.of(task.sandbox(), "finished")).exists();
+    }
+
+    @Test
+    void shouldKillRemainingProcessesAfterGracePeriod() throws IOException {
+        // given
+        var mark = mark();
+        var task = stoppingWorker("setsid env -i /bin/sh worker.sh %s & wait".formatted(mark));
+        assertThat(Await.processes(mark)).isNotEmpty();
+
+        // when
+        containerizer.signal(task.containerId(), SIGKILL);
+
+        // then
+        events.exited(task.containerId());
+        Await.until("nothing is left", () -> Await.processes(mark).isEmpty());
+    }
+
+    /** Launches a command and sends SIGTERM. Returns when its worker is in a handler that waits for {@link #go}. */
+    private ContainerConfig stoppingWorker(String command) throws IOException {
+        var task = shell(command);
+        var sandbox = Files.createDirectories(Path.of(task.sandbox()));
+        Files.writeString(sandbox.resolve("worker.sh"), """
+                trap 'echo >stopping; until [ -e go ]; do sleep 0.02; done; sleep 0.2 && echo >finished; exit' TERM
+                sleep 0.1; echo >ready
+                while true; do sleep 0.02; done
+                """);
+        containerizer.launch(task);
+        Await.line(sandbox.resolve("ready"));
+        containerizer.signal(task.containerId(), SIGTERM);
+        Await.line(sandbox.resolve("stopping"));
+        return task;
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HostConfig;
+import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.ContainerizerContract;
 import io.moorage.api.CommandInfo;
@@ -13,6 +14,7 @@ import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -31,11 +33,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every runtime promises, by a real engine. */
 @Tag("docker")
@@ -145,6 +150,84 @@ class DockerContainerizerTest extends ContainerizerContract {
         assertThat(events.exited(past.containerId()).message()).contains("signal 9 from outside Docker");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ghcr.io/acme/my--app", "ghcr.io/acme/my__app", "index.docker.io/library/moorage-test"})
+    void shouldRunLocalImageWithAnyValidName(String repository) {
+        // given
+        var image = repository + ":" + owner;
+        engine.streams().tagImageCmd(TestEngine.IMAGE, repository, owner).exec();
+        info = new ContainerInfo(image, Network.NONE, List.of(), List.of(), List.of(), false, false);
+        var task = shell("exit 4");
+        try {
+            // when
+            containerizer.launch(task);
+
+            // then
+            assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(4));
+        } finally {
+            engine.streams().removeImageCmd(image).withForce(true).exec();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app", "4321:4321"})
+    void shouldLetNonRootUserUseSandbox(String user) throws IOException {
+        // given
+        var context = Files.createDirectory(directory.resolve("image"));
+        Files.writeString(context.resolve("passwd"), "app:x:4321:4321:%s:/:/bin/sh\n".formatted(owner));
+        Files.writeString(
+                context.resolve("Dockerfile"),
+                "FROM %s\nCOPY passwd /etc/\nUSER %s\n".formatted(TestEngine.IMAGE, user));
+        var image = engine.streams().buildImageCmd(context.toFile()).start().awaitImageId();
+        info = new ContainerInfo(image, Network.NONE, List.of(), List.of(), IN_SANDBOX, false, false);
+        var task = shell("id -u && cat fetched/* && touch new fetched/new");
+        var sandbox = Path.of(task.sandbox());
+        Sandbox.create(sandbox);
+        Files.writeString(
+                Files.createTempFile(Files.createDirectory(sandbox.resolve("fetched")), "private", ""), "text");
+        var outside = Files.createTempFile(directory, "outside", "");
+        var before = Files.readAttributes(outside, "unix:uid,mode");
+        Files.createSymbolicLink(sandbox.resolve("soft"), outside);
+        Files.createLink(sandbox.resolve("hard"), outside);
+        try {
+            // when
+            containerizer.launch(task);
+
+            // then
+            assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
+            assertThat(sandbox.resolve("stdout")).hasContent("4321\ntext");
+            assertThat(Files.readAttributes(outside, "unix:uid,mode")).isEqualTo(before);
+        } finally {
+            TestEngine.sweep(engine, owner);
+            engine.streams().removeImageCmd(image).exec();
+        }
+    }
+
+    @Test
+    void shouldUseEngineThatStartsLate() {
+        // given
+        var probe = new AtomicReference<DockerEngine.Probe>(new DockerEngine.Probe.Absent("No engine."));
+        var status = new AtomicReference<RuntimeStatus>();
+        var discovery =
+                new DockerDiscovery(probe::get, () -> new DockerContainerizer(dockerConfig(), List.of()), false);
+        containerizer.close();
+        containerizer = discovery;
+        discovery.recover(List.of(), events);
+        discovery.subscribe(status::set);
+        var early = shell("true");
+        discovery.launch(early);
+
+        // when
+        probe.set(new DockerEngine.Probe.Present("1"));
+        Await.until("Docker is reported", () -> new RuntimeStatus("docker", true, "").equals(status.get()));
+        var late = shell("exit 4");
+        discovery.launch(late);
+
+        // then
+        assertThat(events.failed(early.containerId()).sentence()).endsWith("No engine.");
+        assertThat(events.exited(late.containerId()).exit()).isEqualTo(new ExitStatus.Exited(4));
+    }
+
     @Test
     void shouldTellOutOfMemory() {
         // given
@@ -178,6 +261,7 @@ class DockerContainerizerTest extends ContainerizerContract {
                         "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
                         "FROM_PARAMETER=p",
                         "GIVEN=g",
+                        "MESOS_CONTAINER_NAME=" + ContainerLabels.name(owner, task.containerId()),
                         "MESOS_SANDBOX=/mnt/mesos/sandbox",
                         "MOORAGE_TASK_TOKEN=" + task.token(),
                         "OWN=o");

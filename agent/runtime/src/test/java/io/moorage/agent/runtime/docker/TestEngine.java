@@ -43,7 +43,7 @@ final class TestEngine {
 
     /** Makes the image if the engine has none. */
     static void image(DockerEngine engine) throws IOException, EngineUnavailableException {
-        if (new Images(engine, PROBE).present(IMAGE)) {
+        if (new Images(engine, PROBE, new RegistryCredentials(Map.of())).present(IMAGE)) {
             return;
         }
         var context = Files.createTempDirectory("moorage-image");

@@ -1,0 +1,14 @@
+package io.moorage.agent.daemon;
+
+import io.moorage.api.RuntimeStatus;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The source of the runtime states that an agent advertises. */
+@FunctionalInterface
+public interface RuntimeReports {
+    RuntimeReports NONE = listener -> {};
+
+    /** Reports the current states before returning, and later each change, from any thread. */
+    void subscribe(Consumer<List<RuntimeStatus>> listener);
+}

@@ -1,0 +1,95 @@
+package io.moorage.agent.runtime.docker;
+
+import com.github.dockerjava.api.model.AuthConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the credentials for a pull: first in the task's sandbox, then in the agent's Docker configuration. Caches nothing. */
+final class RegistryCredentials {
+    private static final Duration HELPER_TIMEOUT = Duration.ofSeconds(30);
+    private static final List<String> FILES = List.of(".docker/config.json", ".dockercfg");
+
+    /**
+     * The result of a lookup.
+     *
+     * @param description where the credentials came from, or why there are none
+     */
+    record Login(Optional<AuthConfig> credentials, String description) {
+        @Override
+        public String toString() {
+            return description;
+        }
+    }
+
+    private final List<Path> agentFiles;
+    private final CredentialProgram helpers;
+
+    /** Uses DOCKER_CONFIG, HOME and PATH of the agent's environment. */
+    RegistryCredentials(Map<String, String> environment) {
+        var directory = environment.getOrDefault("DOCKER_CONFIG", "");
+        var home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
+        agentFiles = directory.isEmpty()
+                ? FILES.stream().map(home::resolve).toList()
+                : List.of(Path.of(directory, "config.json"));
+        helpers =
+                new CredentialProgram(environment.getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin"), HELPER_TIMEOUT);
+    }
+
+    /**
+     * Looks up the login for an image. A fault in the agent's configuration gives no credentials, so public images still work.
+     *
+     * @throws IOException if the sandbox has an invalid file
+     */
+    Login find(String image, Path sandbox) throws IOException, InterruptedException {
+        var registry = DockerConfigFile.registryOf(image);
+        var note = "";
+        for (var name : FILES) {
+            if (Files.exists(sandbox.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                var file = new DockerConfigFile(regularFile(sandbox, name));
+                var credentials = file.credentials(registry);
+                if (credentials.isPresent()) {
+                    return new Login(credentials, "used the credentials in the sandbox's " + name);
+                }
+                if (file.helper(registry).isPresent()) {
+                    note = "; credential helpers named in a sandbox are ignored";
+                }
+            }
+        }
+        try {
+            var credentials = ofAgent(registry);
+            return new Login(
+                    credentials,
+                    (credentials.isPresent() ? "used the agent's credentials" : "found no credentials") + note);
+        } catch (IOException e) {
+            return new Login(Optional.empty(), "sent no credentials because " + e.getMessage() + note);
+        }
+    }
+
+    private Optional<AuthConfig> ofAgent(String registry) throws IOException, InterruptedException {
+        var path = agentFiles.stream().filter(Files::isRegularFile).findFirst();
+        if (path.isEmpty()) {
+            return Optional.empty();
+        }
+        var file = new DockerConfigFile(path.get());
+        var helper = file.helper(registry);
+        var credentials = helper.isPresent() ? helpers.get(helper.get(), registry) : Optional.<AuthConfig>empty();
+        return credentials.isPresent() ? credentials : file.credentials(registry);
+    }
+
+    /** A fetched archive can contain links and FIFOs. The task has not started, so the file cannot change after this check. */
+    private static Path regularFile(Path sandbox, String name) throws IOException {
+        var file = sandbox.toRealPath().resolve(name);
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || !file.toRealPath().equals(file)
+                || !Files.getAttribute(file, "unix:nlink").equals(1)) {
+            throw new IOException("the sandbox's %s must be a regular file; links are not followed".formatted(name));
+        }
+        return file;
+    }
+}

@@ -1,0 +1,58 @@
+package io.moorage.agent.runtime.docker;
+
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.exception.DockerException;
+import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Graceful termination of a container that runs a shell command. Docker signals only PID 1, a shell does not forward
+ * signals, and the kernel kills the other processes when PID 1 exits. So the shell gets a handler that waits for the
+ * others, and a second shell in the container signals them. A command that uses {@code exec} is still PID 1.
+ */
+final class ShellTermination {
+    private static final Logger LOG = LoggerFactory.getLogger(ShellTermination.class);
+    private static final String SHELL = "/bin/sh";
+
+    /** Has no line break, so that the command keeps its line numbers. Also identifies the containers of earlier runs. */
+    private static final String HANDLER =
+            "trap 'while kill -0 -1; do sleep 0.1 || sleep 1; done 2>/dev/null; exit 143' TERM; ";
+
+    /** Lists the processes first, so that commands started by a signal handler are not signalled. */
+    private static final String SIGNAL_ALL = "trap '' TERM; cd /proc && set -- [0-9]* && shift %d && kill \"$@\"";
+
+    private ShellTermination() {}
+
+    /** Adds the handler if the container is to run {@code /bin/sh -c COMMAND}. */
+    static void install(CreateContainerCmd create) {
+        var arguments = create.getCmd();
+        if (Arrays.equals(create.getEntrypoint(), new String[] {SHELL})
+                && arguments != null
+                && arguments.length == 2
+                && arguments[0].equals("-c")) {
+            create.withCmd("-c", HANDLER + arguments[1]);
+        }
+    }
+
+    /** Sends SIGTERM to every process. Returns false if the container has no handler or cannot run the second shell. */
+    static boolean signalAll(DockerEngine engine, String name) throws EngineUnavailableException {
+        try {
+            var container =
+                    engine.call(docker -> docker.inspectContainerCmd(name).exec());
+            var arguments = container.getConfig().getCmd();
+            if (arguments == null || arguments.length != 2 || !arguments[1].startsWith(HANDLER)) {
+                return false;
+            }
+            // Docker's init would forward the signal, and the command would receive it twice.
+            int skipped = Boolean.TRUE.equals(container.getHostConfig().getInit()) ? 1 : 0;
+            var exec = engine.call(docker -> docker.execCreateCmd(name)
+                    .withCmd(SHELL, "-c", SIGNAL_ALL.formatted(skipped))
+                    .exec());
+            return engine.post("/exec/" + exec.getId() + "/start", "{\"Detach\":true}");
+        } catch (DockerException e) {
+            LOG.debug("Cannot signal all processes of container '{}': {}", name, e.getMessage());
+            return false;
+        }
+    }
+}

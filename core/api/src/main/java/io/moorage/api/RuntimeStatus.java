@@ -1,0 +1,23 @@
+package io.moorage.api;
+
+import java.util.Objects;
+
+/**
+ * The state of one runtime on an agent.
+ *
+ * @param name {@link #PROCESS}, {@link #DOCKER} or the name of another containerizer
+ * @param available whether the runtime can start tasks
+ * @param warning why it is unavailable, or else which limits it does not enforce; empty if it works fully
+ */
+public record RuntimeStatus(String name, boolean available, String warning) {
+    public static final String PROCESS = "process";
+    public static final String DOCKER = "docker";
+
+    /** The length to which warnings are truncated. */
+    public static final int WARNING_LENGTH_MAX = 1024;
+
+    public RuntimeStatus {
+        Objects.requireNonNull(name);
+        warning = warning.substring(0, Math.min(warning.length(), WARNING_LENGTH_MAX));
+    }
+}

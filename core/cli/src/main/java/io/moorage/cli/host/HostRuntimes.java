@@ -1,0 +1,29 @@
+package io.moorage.cli.host;
+
+import io.moorage.agent.daemon.RuntimeReports;
+import io.moorage.agent.runtime.docker.DockerDiscovery;
+import io.moorage.agent.runtime.isolation.CgroupIsolator;
+import io.moorage.api.RuntimeStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The state of this host's runtimes.
+ *
+ * @param cgroups absent if --runtime disables the process runtime
+ * @param docker absent if --runtime disables Docker
+ */
+record HostRuntimes(Optional<CgroupIsolator> cgroups, Optional<DockerDiscovery> docker) implements RuntimeReports {
+    @Override
+    public void subscribe(Consumer<List<RuntimeStatus>> listener) {
+        var process = cgroups.map(isolator -> new RuntimeStatus(RuntimeStatus.PROCESS, true, isolator.shortfall()))
+                .orElseGet(() -> new RuntimeStatus(
+                        RuntimeStatus.PROCESS, false, "The process runtime is disabled by --runtime docker."));
+        Consumer<RuntimeStatus> report = status -> listener.accept(List.of(process, status));
+        docker.ifPresentOrElse(
+                discovery -> discovery.subscribe(report),
+                () -> report.accept(
+                        new RuntimeStatus(RuntimeStatus.DOCKER, false, "Docker is disabled by --runtime process.")));
+    }
+}

@@ -1,0 +1,36 @@
+package io.moorage.workload.offer;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.RuntimeStatus;
+import java.util.function.Predicate;
+
+/** A decider that rejects agents without the required runtime: Docker for an image, and the process runtime otherwise. */
+@Experimental(since = "0.1")
+public final class RuntimeDecider<W> implements Decider<W> {
+    private final Predicate<W> hasImage;
+
+    public RuntimeDecider(Predicate<W> hasImage) {
+        this.hasImage = hasImage;
+    }
+
+    @Override
+    public String name() {
+        return "runtime";
+    }
+
+    @Override
+    public Verdict decide(W work, AgentOffer offer) {
+        boolean image = hasImage.test(work);
+        if (offer.hasRuntime(image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS)) {
+            return Verdict.YES;
+        }
+        return new Verdict.No(
+                Verdict.Reason.CONSTRAINT,
+                "agent '%s' has no %s (see moor agents)"
+                        .formatted(
+                                offer.agentId().value(),
+                                image
+                                        ? "Docker runtime, which an image needs"
+                                        : "process runtime, which a task without an image needs"));
+    }
+}
