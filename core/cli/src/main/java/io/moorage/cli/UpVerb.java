@@ -84,7 +84,7 @@ final class UpVerb extends HostVerb {
                         ofMaster.identity().readonly() || ofMaster.identity().readwrite()));
         Up up = Up.start(surroundings(), flags);
         answerLine(up.json());
-        sayReady(up.address().url(), up.recovered(), startedAt);
+        sayReady(up.address().url(), up.recovered(), up.warnings(), startedAt);
         if (trial) {
             up.close();
             return ExitCode.OK;
@@ -124,8 +124,9 @@ final class UpVerb extends HostVerb {
                 .put("pid", process.pid())
                 .put("data", data().toString())
                 .put("agents", agents)
+                .putPOJO("warnings", ready.get().warnings())
                 .put("recovered", ready.get().recovered()));
-        sayReady(url, ready.get().recovered(), startedAt);
+        sayReady(url, ready.get().recovered(), ready.get().warnings(), startedAt);
         return ExitCode.OK;
     }
 
@@ -150,7 +151,8 @@ final class UpVerb extends HostVerb {
         return arguments;
     }
 
-    private void sayReady(String url, String recovered, long startedAt) {
+    private void sayReady(String url, String recovered, List<String> warnings, long startedAt) {
+        warnings.forEach(warning -> say("Warning: " + warning));
         if (!recovered.isEmpty()) {
             say(recovered);
         }

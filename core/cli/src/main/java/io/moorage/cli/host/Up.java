@@ -6,6 +6,7 @@ import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.DiskRelief;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
+import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.CurrentMaster;
@@ -51,6 +52,7 @@ public final class Up implements AutoCloseable {
     private final Master master;
     private final CurrentMaster current;
     private final String recovered;
+    private List<String> warnings = List.of();
     private boolean closed;
 
     private Up(Surroundings surroundings, UpFlags flags) throws InterruptedException {
@@ -74,6 +76,7 @@ public final class Up implements AutoCloseable {
         startAgents();
         awaitReady();
         recovered = String.join("\n", findRecovered(), earlier.sentence()).strip();
+        warnings = AgentRuntimes.warnings(connectedAgents());
         // First: whoever waits for 'ready' looks here next.
         current.write(surroundings);
         files.write(record(true, recovered));
@@ -113,7 +116,7 @@ public final class Up implements AutoCloseable {
     private UpFiles.Record record(boolean ready, String found) {
         ProcessHandle self = ProcessHandle.current();
         Instant started = self.info().startInstant().orElse(Instant.EPOCH);
-        return new UpFiles.Record(self.pid(), started, current.address(), flags.agents(), ready, found);
+        return new UpFiles.Record(self.pid(), started, current.address(), flags.agents(), ready, found, warnings);
     }
 
     private void startAgents() throws InterruptedException {
@@ -274,6 +277,11 @@ public final class Up implements AutoCloseable {
         return recovered;
     }
 
+    /** Returns the agents' missing runtimes and unenforced limits at startup. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
     private String findRecovered() {
         List<App> apps = apps();
         long running = connectedAgents().stream()
@@ -321,6 +329,7 @@ public final class Up implements AutoCloseable {
                 .put("url", current.address().url())
                 .put("data", flags.data().toString())
                 .put("agents", flags.agents())
+                .putPOJO("warnings", warnings)
                 .put("pid", ProcessHandle.current().pid());
     }
 }

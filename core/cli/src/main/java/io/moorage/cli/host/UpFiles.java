@@ -31,9 +31,16 @@ public record UpFiles(Path data) {
      *
      * @param ready whether it has said so
      * @param recovered what it found of an earlier life, as a sentence; empty if nothing
+     * @param warnings its agents' missing runtimes and unenforced limits
      */
     public record Record(
-            long pid, Instant startedAt, MasterAddress address, int agents, boolean ready, String recovered) {
+            long pid,
+            Instant startedAt,
+            MasterAddress address,
+            int agents,
+            boolean ready,
+            String recovered,
+            List<String> warnings) {
         /** Absent if it is gone, or if its id has become another process'. */
         public Optional<ProcessHandle> process() {
             return ProcessHandle.of(pid)
@@ -120,7 +127,8 @@ public record UpFiles(Path data) {
                         properties.getProperty("master", ""), properties().toString()),
                 Integer.parseInt(properties.getProperty("agents", "1")),
                 Boolean.parseBoolean(properties.getProperty("ready")),
-                properties.getProperty("recovered", "")));
+                properties.getProperty("recovered", ""),
+                properties.getProperty("warnings", "").lines().toList()));
     }
 
     /** The process that runs on this data now, if one does. */
@@ -137,6 +145,7 @@ public record UpFiles(Path data) {
         properties.setProperty("agents", Integer.toString(record.agents()));
         properties.setProperty("ready", Boolean.toString(record.ready()));
         properties.setProperty("recovered", record.recovered());
+        properties.setProperty("warnings", String.join("\n", record.warnings()));
         try {
             var text = new StringWriter();
             properties.store(text, "The most recent 'moor up' in this data directory.");
