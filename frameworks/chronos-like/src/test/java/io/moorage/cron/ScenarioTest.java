@@ -519,12 +519,13 @@ class ScenarioTest {
     }
 
     @Test
-    void shouldRefuseSchedulesThatNeverFire() {
-        assertThat(refusal("iso8601", "'name':'a','schedule':'0 0 31 2 *'")).contains("would never run");
-        assertThat(refusal("iso8601", "'name':'a','schedule':'R3/2008-03-01T13:00:00Z/P1D'"))
-                .contains("would never run");
-        assertThat(refusal("iso8601", "'name':'a','schedule':'R0//P1D'")).contains("would never run");
-        create("a", "'schedule':'R3/2008-03-01T13:00:00Z/P1D','disabled':true");
+    void shouldStoreJobsWithoutAFutureSlotAndNotRunThem() {
+        for (var schedule : List.of("0 0 31 2 *", "R3/2008-03-01T13:00:00Z/P1D", "R0//P1D")) {
+            create("a", "'schedule':'%s'".formatted(schedule));
+            host.advance(MINUTE);
+            host.offer();
+            assertThat(host.live("a")).isEmpty();
+        }
     }
 
     @Test

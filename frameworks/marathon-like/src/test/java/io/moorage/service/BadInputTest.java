@@ -49,11 +49,17 @@ class BadInputTest {
                 "deep object", "{\"a\":".repeat(100_000),
                 "not a number", "{\"id\":\"/x\",\"cmd\":\"x\",\"cpus\":NaN}",
                 "infinite", "{\"id\":\"/x\",\"cmd\":\"x\",\"cpus\":-Infinity}",
-                "a name twice", "{\"id\":\"/x\",\"id\":\"/y\",\"cmd\":\"x\"}",
                 "long number", "{\"id\":\"/x\",\"cmd\":\"x\",\"cpus\":" + "9".repeat(1_000_000) + "}",
                 "more after the end", "{\"id\":\"/x\",\"cmd\":\"x\"} {}",
                 "zero bytes", "\0\0\0");
         bodies.forEach((what, body) -> assertRefused(host.requestExactly(method, path, body), 400));
+    }
+
+    @Test
+    void shouldUseTheLastValueOfADuplicateKey() {
+        host.requestExactly("POST", "/v2/apps", "{\"id\":\"/x\",\"id\":\"/y\",\"cmd\":\"x\"}");
+
+        assertThat(host.requestExactly("GET", "/v2/apps/y", "").status()).isEqualTo(200);
     }
 
     @ParameterizedTest

@@ -68,7 +68,12 @@ public record Call(Request request, List<String> segments) {
     }
 
     public Parsed body() {
-        return JsonText.parse(request.body().toUtf8());
+        return JsonText.parseBytes(request.body().toBytes());
+    }
+
+    /** Returns the body with the last value of each duplicate key, as Marathon and Chronos read it. */
+    public Parsed bodyAllowingDuplicateKeys() {
+        return JsonText.parseAllowingDuplicateKeys(request.body().toBytes());
     }
 
     /** Returns the declared media type if it is not JSON. A body without a content type is assumed to be JSON. */

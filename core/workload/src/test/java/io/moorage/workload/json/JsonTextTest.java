@@ -2,6 +2,7 @@ package io.moorage.workload.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.Charset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,5 +36,17 @@ class JsonTextTest {
 
         // then
         assertThat(parsed).contains("Malformed").doesNotContain("JsonReadFeature", "StreamReadConstraints", "enable");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void shouldReadBodiesWithAByteOrderMark(String charset) {
+        var once = "\uFEFF{\"a\":\"é\"}".getBytes(Charset.forName(charset));
+        var twice = "\uFEFF{\"a\":1,\"a\":\"é\"}".getBytes(Charset.forName(charset));
+        var expected = new Parsed.Document(JsonText.object().put("a", "é"));
+
+        assertThat(JsonText.parseBytes(once)).isEqualTo(expected);
+        assertThat(JsonText.parseBytes(twice)).isInstanceOf(Parsed.Malformed.class);
+        assertThat(JsonText.parseAllowingDuplicateKeys(twice)).isEqualTo(expected);
     }
 }

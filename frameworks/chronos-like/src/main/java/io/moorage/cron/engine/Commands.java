@@ -7,11 +7,14 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.model.Trigger.Dependent;
 import io.moorage.cron.model.Trigger.Scheduled;
+import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -38,9 +41,8 @@ public final class Commands {
     /** Makes a job or replaces it, counters included. */
     public Optional<String> put(Turn turn, JobDefinition given, Counters counters) {
         var before = state.job(given.name());
-        var definition = before.map(job -> keepSchedule(turn, job, given)).orElse(given);
-        var job = new Job(definition, progress(turn, before, definition, counters));
-        var obstacle = obstacle(turn, job, before);
+        var job = updated(turn, before, given, counters);
+        var obstacle = obstacle(job, before, Map.of());
         if (obstacle.isPresent()) {
             return obstacle;
         }
@@ -53,6 +55,24 @@ public final class Commands {
             state.runs(job.name()).forEach(runs::cancel);
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns the job that {@link #put} would store, or its rejection. Changes nothing.
+     *
+     * @param pending the jobs that would be stored first, each with its parents
+     */
+    public Result<Job> preview(Turn turn, JobDefinition given, Map<JobName, List<JobName>> pending) {
+        var before = state.job(given.name());
+        var job = updated(turn, before, given, Counters.NONE);
+        return obstacle(job, before, pending)
+                .<Result<Job>>map(Result.Refused::new)
+                .orElseGet(() -> new Result.Ok<>(job));
+    }
+
+    private static Job updated(Turn turn, Optional<Job> before, JobDefinition given, Counters counters) {
+        var definition = before.map(job -> keepSchedule(turn, job, given)).orElse(given);
+        return new Job(definition, progress(turn, before, definition, counters));
     }
 
     /** Ends what runs of it; jobs that depend on it alone take its place in time, as in Chronos. */
@@ -152,7 +172,7 @@ public final class Commands {
         return a.isAfter(b) ? a : b;
     }
 
-    private Optional<String> obstacle(Turn turn, Job job, Optional<Job> before) {
+    private Optional<String> obstacle(Job job, Optional<Job> before, Map<JobName, List<JobName>> pending) {
         if (state.quarantined(job.name())) {
             return Optional.of(
                     "The stored record of job '%s' cannot be read. Delete the job first.".formatted(job.name()));
@@ -164,38 +184,33 @@ public final class Commands {
         if (!state.roles().hasRoom(job.definition().role())) {
             return Optional.of(RoleUse.noRoom(job.definition().role()));
         }
-        return switch (job.definition().trigger()) {
-            case Scheduled scheduled
-            when !job.disabled() && job.nextSlot().isEmpty() ->
-                Optional.of(
-                        "The schedule '%s' has no run times after %s, so the job would never run. Use a later start, more repetitions or a date that exists, or disable the job."
-                                .formatted(scheduled.text(), turn.now()));
-            case Scheduled scheduled -> Optional.empty();
-            case Dependent dependent -> obstacle(job.name(), dependent.parents());
-        };
+        return obstacle(job.name(), job.parents(), pending);
     }
 
-    private Optional<String> obstacle(JobName name, SortedSet<JobName> parents) {
+    private Optional<String> obstacle(JobName name, SortedSet<JobName> parents, Map<JobName, List<JobName>> pending) {
         var missing = parents.stream()
-                .filter(parent -> !parent.equals(name) && state.job(parent).isEmpty())
+                .filter(parent -> !parent.equals(name)
+                        && !pending.containsKey(parent)
+                        && state.job(parent).isEmpty())
                 .findFirst();
         if (missing.isPresent()) {
             return Optional.of(
                     "Parent '%s' of job '%s' does not exist. Create it first.".formatted(missing.get(), name));
         }
-        return ancestors(parents).contains(name)
+        return ancestors(parents, pending).contains(name)
                 ? Optional.of("Job '%s' would create a dependency cycle: its parents %s depend on '%s'."
                         .formatted(name, parents, name))
                 : Optional.empty();
     }
 
-    private SortedSet<JobName> ancestors(SortedSet<JobName> parents) {
+    private SortedSet<JobName> ancestors(SortedSet<JobName> parents, Map<JobName, List<JobName>> pending) {
         var seen = new TreeSet<JobName>();
         var open = new ArrayDeque<>(parents);
         while (!open.isEmpty()) {
             var next = open.pop();
             if (seen.add(next)) {
-                state.job(next).ifPresent(job -> open.addAll(job.parents()));
+                var stored = state.job(next).map(job -> List.copyOf(job.parents()));
+                open.addAll(pending.getOrDefault(next, stored.orElse(List.of())));
             }
         }
         return seen;

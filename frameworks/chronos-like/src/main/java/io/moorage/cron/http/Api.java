@@ -49,6 +49,8 @@ public final class Api {
         return switch (call.resource()) {
             case "iso8601" -> create(turn, call, body -> JobReader.readScheduled(body, turn.now()));
             case "dependency" -> create(turn, call, JobReader::readDependent);
+            case "dry-run" ->
+                call.rest().isEmpty() ? new DryRunRoute(engine).handle(turn, call) : ChronosAnswer.unknown(call);
             case "jobs" -> get(call, turn, jobs::list);
             case "job" -> jobs.handle(turn, call);
             case "task" -> tasks.handle(turn, call);
@@ -78,7 +80,7 @@ public final class Api {
     }
 
     static Result<ObjectNode> body(Call call) {
-        return switch (call.body()) {
+        return switch (call.bodyAllowingDuplicateKeys()) {
             case Parsed.Malformed malformed -> new Result.Refused<>(malformed.sentence());
             case Parsed.Document document ->
                 document.node() instanceof ObjectNode object

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * The fields of one JSON object, with their defaults and bounds. Remembers the first thing that is wrong, of all objects of one
- * document. A null counts as absent; numbers and booleans may be written as texts, which Chronos took too.
+ * document. A null counts as absent, as does a blank string in a field of another type;
+ * numbers and booleans may be written as texts, which Chronos took too.
  */
 final class Fields {
     private static final int SHOWN_MAX = 60;
@@ -49,17 +50,22 @@ final class Fields {
         }
     }
 
+    private boolean unset(String name) {
+        return !has(name)
+                || (node.get(name).isTextual() && node.get(name).asText().isBlank());
+    }
+
     String text(String name, String absent, int lengthMax) {
         return has(name) ? asText(name, node.get(name), lengthMax) : absent;
     }
 
     boolean bool(String name, boolean absent) {
-        if (!has(name)) {
+        if (unset(name)) {
             return absent;
         }
         return switch (node.get(name).asText()) {
-            case "true" -> true;
-            case "false" -> false;
+            case "true", "1" -> true;
+            case "false", "0" -> false;
             default -> {
                 wrong("Field '%s' must be true or false, but is %s.", name, shown(name));
                 yield absent;
@@ -68,7 +74,7 @@ final class Fields {
     }
 
     double number(String name, double absent, double min, double max) {
-        if (!has(name)) {
+        if (unset(name)) {
             return absent;
         }
         double value = node.get(name).asDouble(Double.NaN);
@@ -106,7 +112,7 @@ final class Fields {
     }
 
     Optional<Fields> object(String name) {
-        if (!has(name)) {
+        if (unset(name)) {
             return Optional.empty();
         }
         if (node.get(name) instanceof ObjectNode object) {
@@ -117,7 +123,7 @@ final class Fields {
     }
 
     List<JsonNode> elements(String name, int max) {
-        if (!has(name)) {
+        if (unset(name)) {
             return List.of();
         }
         var array = node.get(name);

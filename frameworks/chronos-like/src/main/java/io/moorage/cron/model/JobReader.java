@@ -49,12 +49,10 @@ public final class JobReader {
         return read(job, readSchedule(job, now));
     }
 
-    /** A job with parents. */
+    /** Reads a job with parents. As in Chronos, its schedule is ignored. */
     public static Result<JobDefinition> readDependent(ObjectNode json) {
         var job = Fields.of(json);
-        if (job.has("schedule") && !job.node().get("schedule").asText().isEmpty()) {
-            job.wrong("The job has a schedule. Submit it to /v1/scheduler/iso8601, or remove 'schedule'.");
-        }
+
         var parents = new TreeSet<JobName>();
         for (var parent : job.texts("parents", JobLimits.PARENTS_MAX, JobLimits.NAME_LENGTH_MAX)) {
             name(job, parent).ifPresent(parents::add);
@@ -150,7 +148,8 @@ public final class JobReader {
 
     private static Command readCommand(Fields job) {
         var line = job.text("command", "", JobLimits.COMMAND_LENGTH_MAX);
-        var container = job.object("container").map(JobReader::readContainer);
+        var container =
+                job.object("container").filter(given -> !given.node().isEmpty()).map(JobReader::readContainer);
         if (line.isBlank() && container.isEmpty()) {
             job.wrong("Field 'command' must not be empty.");
         } else if (ADDRESS.matcher(line).matches()) {
@@ -279,7 +278,9 @@ public final class JobReader {
     }
 
     private static Optional<AttributeConstraint> constraint(JsonNode parts) {
-        if (!parts.isArray() || parts.size() != 3 || !parts.valueStream().allMatch(JsonNode::isTextual)) {
+        if (!parts.isArray()
+                || parts.size() != 3
+                || !parts.valueStream().allMatch(part -> part.isValueNode() && !part.isNull())) {
             return Optional.empty();
         }
         var value = parts.get(2).asText();

@@ -7,16 +7,28 @@ import java.util.Optional;
 /**
  * The five fields of a cron line as sets of bits, the bit of a value being that value.
  *
+ * @param daysOfMonth may include {@link #LAST_DAY}
  * @param daysOfWeek from 0 for Sunday
  * @param eitherDay whether one of the two fields of days is enough: cron's rule when neither begins with a star
+ * @param wildcardTime whether the minute or the hour begins with a star
  */
-record CronFields(long minutes, long hours, long daysOfMonth, long months, long daysOfWeek, boolean eitherDay) {
+record CronFields(
+        long minutes,
+        long hours,
+        long daysOfMonth,
+        long months,
+        long daysOfWeek,
+        boolean eitherDay,
+        boolean wildcardTime) {
+    /** The value that represents the last day of any month. */
+    static final int LAST_DAY = 0;
+
     private static final long EVERY_HOUR = (1L << 24) - 1;
     /** Leap days that fall on one weekday come 40 years apart at most. */
     private static final int YEARS_SEARCHED = 41;
 
-    boolean everyHour() {
-        return hours == EVERY_HOUR;
+    boolean followsClock() {
+        return wildcardTime || hours == EVERY_HOUR;
     }
 
     /** The first local time, not before that one, at which the line is due. */
@@ -41,7 +53,8 @@ record CronFields(long minutes, long hours, long daysOfMonth, long months, long 
     }
 
     private boolean dueOn(LocalDate date) {
-        boolean ofMonth = has(daysOfMonth, date.getDayOfMonth());
+        boolean ofMonth = has(daysOfMonth, date.getDayOfMonth())
+                || (has(daysOfMonth, LAST_DAY) && date.getDayOfMonth() == date.lengthOfMonth());
         boolean ofWeek = has(daysOfWeek, date.getDayOfWeek().getValue() % 7);
         return has(months, date.getMonthValue()) && (eitherDay ? ofMonth || ofWeek : ofMonth && ofWeek);
     }

@@ -5,16 +5,16 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * A cron line of five fields. One that names hours fires once for each local time: at the end of the gap if clocks skip it, the
- * first time if they show it twice. One that is due in every hour follows the clocks as they run: what they skip is not missed,
- * and what they show twice fires twice. Both as Vixie cron does for jobs with and without a fixed time.
+ * A cron expression. As in Vixie cron, a fixed time fires once: at the end of the gap if the clock skips it, and at its
+ * first occurrence if the clock repeats it. An expression with a wildcard minute or hour follows the clock: skipped
+ * times do not fire and repeated times fire twice. So does an expression that lists all 24 hours.
  *
  * @param text as it was written
  */
 public record CronLine(String text, CronFields fields, ZoneId zone) implements Schedule {
     @Override
     public Optional<Instant> next(Instant after) {
-        return fields.everyHour() ? nextByClock(after) : nextByLocalTime(after);
+        return fields.followsClock() ? nextByClock(after) : nextByLocalTime(after);
     }
 
     @Override

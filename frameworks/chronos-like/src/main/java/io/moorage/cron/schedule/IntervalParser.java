@@ -4,16 +4,11 @@ import io.moorage.cron.result.Result;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
-import java.time.temporal.TemporalQueries;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,11 +20,7 @@ final class IntervalParser {
     private static final Pattern INTERVAL = Pattern.compile("R(\\d{0,18})/([^/]*)/(P[^/]*)");
     private static final Pattern PERIOD =
             Pattern.compile("P((?:\\d{1,6}[YMWD])*)(?:T((?:\\d{1,9}[HM])*(?:\\d{1,9}(?:\\.\\d{1,9})?S)?))?");
-    private static final DateTimeFormatter FORMAT = new DateTimeFormatterBuilder()
-            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
-            .appendPattern("[XXX][XX][X]")
-            .toFormatter(Locale.ROOT)
-            .withResolverStyle(ResolverStyle.STRICT);
+
     private static final int FIRST_YEAR = 1970;
     private static final int LAST_YEAR = 9999;
 
@@ -75,7 +66,7 @@ final class IntervalParser {
     }
 
     private static Result<RepeatingInterval.Step> step(String text) {
-        var matcher = PERIOD.matcher(text);
+        var matcher = PERIOD.matcher(text.toUpperCase(Locale.ROOT).replace(',', '.'));
         if (matcher.matches()) {
             try {
                 var time = matcher.group(2) == null ? "" : matcher.group(2);
@@ -99,14 +90,8 @@ final class IntervalParser {
             var here = zone.orElse(ZoneOffset.UTC);
             return Optional.of(new Start(LocalDateTime.ofInstant(now, here), here));
         }
-        try {
-            var written = text.indexOf('T') < 0 ? LocalDate.parse(text) : FORMAT.parse(text);
-            var local = text.indexOf('T') < 0 ? LocalDate.from(written).atStartOfDay() : LocalDateTime.from(written);
-            var offset = Optional.<ZoneId>ofNullable(written.query(TemporalQueries.offset()));
-            return Optional.of(new Start(local, zone.or(() -> offset).orElse(ZoneOffset.UTC)))
-                    .filter(start -> local.getYear() >= FIRST_YEAR && local.getYear() <= LAST_YEAR);
-        } catch (DateTimeException noTime) {
-            return Optional.empty();
-        }
+        return IsoDateTime.parse(text)
+                .filter(time -> time.getYear() >= FIRST_YEAR && time.getYear() <= LAST_YEAR)
+                .map(time -> new Start(time.toLocalDateTime(), zone.orElse(time.getOffset())));
     }
 }

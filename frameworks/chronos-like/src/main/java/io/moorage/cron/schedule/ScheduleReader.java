@@ -6,10 +6,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads schedules of either kind. */
 public final class ScheduleReader {
     public static final int LENGTH_MAX = 256;
+
+    private static final Pattern ZONE_PREFIX = Pattern.compile("(?:CRON_)?TZ=(\\S+)\\s+(.*)");
 
     private ScheduleReader() {}
 
@@ -23,6 +26,16 @@ public final class ScheduleReader {
         if (text.length() > LENGTH_MAX) {
             return Result.refused("The schedule is too long: %d characters (limit %d).", text.length(), LENGTH_MAX);
         }
+        var prefixed = ZONE_PREFIX.matcher(text);
+        if (!prefixed.matches()) {
+            return read(text, text, zone, now);
+        }
+        return zone.isEmpty() || zone.equals(prefixed.group(1))
+                ? read(text, prefixed.group(2), prefixed.group(1), now)
+                : Result.refused("The time zone in '%s' conflicts with 'scheduleTimeZone'. Specify only one.", text);
+    }
+
+    private static Result<Schedule> read(String text, String expression, String zone, Instant now) {
         Optional<ZoneId> found = zone.isEmpty() ? Optional.empty() : zone(zone);
         if (found.isEmpty() && !zone.isEmpty()) {
             return Result.refused(
@@ -30,7 +43,7 @@ public final class ScheduleReader {
         }
         return text.startsWith("R")
                 ? IntervalParser.parse(text, found, now)
-                : CronParser.parse(text, found.orElse(ZoneOffset.UTC));
+                : CronParser.parse(text, expression, found.orElse(ZoneOffset.UTC));
     }
 
     /** Three-letter names mean what they meant to Java, and so to Chronos: {@code PST} is Los Angeles, {@code BST} is Dhaka. */

@@ -74,9 +74,11 @@ class JobReaderTest {
                         new java.util.TreeSet<>(java.util.List.of(new JobName("a"), new JobName("b")))));
         assertThat(sentence(JobReader.readDependent(json("{'name':'c','command':'true','parents':[]}"))))
                 .contains("at least one job");
-        assertThat(sentence(JobReader.readDependent(
-                        json("{'name':'c','command':'true','parents':['a'],'schedule':'@daily'}"))))
-                .contains("/v1/scheduler/iso8601");
+        assertThat(
+                        JobReader.readDependent(
+                                json(
+                                        "{'name':'c','command':'true','parents':['a','b'],'schedule':'@daily','container':{},'uris':'','shell':1}")))
+                .isEqualTo(read);
         assertThat(refusal("{'name':'c','command':'true','parents':['a']}")).contains("/v1/scheduler/dependency");
     }
 
@@ -118,7 +120,7 @@ class JobReaderTest {
                 "'schedule':'R/2026-01-01T00:00:00Z/PT0.000000001S' | shorter than PT1S",
                 "'environmentVariables':[{'name':'A=B'}] | must not be empty or contain an equals sign",
                 "'environmentVariables':['A'] | must be a list of objects",
-                "'container':{} | A container needs an image",
+                "'container':{'type':'DOCKER'} | A container needs an image",
                 "'container':{'image':'x','network':'USER'} | must be HOST or BRIDGE",
                 "'container':{'image':'x','networkInfos':[{}]} | Field 'networkInfos' is not supported",
                 "'container':{'image':'x','volumes':[{'containerPath':'/c'}]} | A volume needs",

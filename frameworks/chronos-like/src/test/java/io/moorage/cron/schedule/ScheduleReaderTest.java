@@ -26,6 +26,11 @@ class ScheduleReaderTest {
         "R/2008-03-01T13:00:00.250+0130/P1D, '', 2008-03-01T11:30:00.250Z",
         "R/2008-03-01/P1D, PST, 2008-03-01T08:00:00Z",
         "R/2008-03-01T13:00/P1D, '', 2008-03-01T13:00:00Z",
+        "R/2027-01-01T02Z/P1D, '', 2027-01-01T02:00:00Z",
+        "R/2027-W01-1T02:00:00Z/P1D, '', 2027-01-04T02:00:00Z",
+        "R/2027-032T02.5+01/P1D, '', 2027-02-01T01:30:00Z",
+        "R/2027-3-5t2:00:00z/PT10m, '', 2027-03-05T02:00:00Z",
+        "R/2027-03/P1D, '', 2027-03-01T00:00:00Z",
         "R//P1D, '', 2026-05-01T12:00:00Z",
         "R//P1D, Asia/Kolkata, 2026-05-01T12:00:00Z",
         "R1//P, '', 2026-05-01T12:00:00Z",
@@ -70,7 +75,12 @@ class ScheduleReaderTest {
                 "* * * * 8",
                 "*/0 * * * *",
                 "5-1 * * * *",
-                "5/2 * * * *",
+                "0 0 * * 1/2",
+                "0 0 9 ? * 2",
+                "30 0 9 * * ?",
+                "0 0 9 * * ? 2030",
+                "0 0 9 ? *",
+                "R/2027-W54-1/P1D",
                 "1,,2 * * * *",
                 "* * * *",
                 "0 0 0 * * *",
@@ -164,6 +174,31 @@ class ScheduleReaderTest {
                 .isEqualTo("R2/2026-01-04T02:30:00.000+01:00/P1D");
         assertThat(ok("R2/2026-01-01T02:30:00Z/P1D", "").text(NOW)).isEqualTo("R0/2026-01-02T02:30:00.000Z/P1D");
         assertThat(ok("@daily", "").text(NOW)).isEqualTo("@daily");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "5/15 * * * *|5,20,35,50 * * * *",
+                "0 9 ? * MON|0 9 * * 1",
+                "0 9 1 * ?|0 9 1 * *",
+                "0 0 9 ? * MON-FRI|0 9 * * 1-5",
+                "0 0 9 * * ? *|0 9 * * *",
+                "0 9 * * ? *|0 9 * * *",
+                "0 22-1 * * Saturday-SUN|0 0,1,22,23 * * 0,6",
+                "0 0 L april *|0 0 30 4 *",
+                "CRON_TZ=Asia/Tokyo 0 9 * * *|0 0 * * *",
+                "@Daily|0 0 * * *"
+            })
+    void shouldReadTheCronFormsOfOtherSchedulers(String given, String standard) {
+        assertThat(slots(ok(given, ""), NOW.toString(), 30)).isEqualTo(slots(ok(standard, ""), NOW.toString(), 30));
+    }
+
+    @Test
+    void shouldRunAWildcardMinuteInTheRepeatedHour() {
+        assertThat(slots(ok("*/15 0-6 * * *", "Europe/Berlin"), "2027-10-31T00:45:00Z", 2))
+                .containsExactly("2027-10-31T01:00:00Z", "2027-10-31T01:15:00Z");
     }
 
     private static List<String> slots(Schedule schedule, String after, int count) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The slots of many schedules around every change of clocks, held against an oracle that goes through the minutes one by one. The
  * rule: a line that names its hours fires once for each of its local times, at the first minute that shows it or, if none does, at
- * the first that shows a later one; a line of every hour fires at each minute whose clock shows one of its times.
+ * the first that shows a later one; a wildcard line fires at each minute whose clock shows one of its times.
  */
 class ZoneSweepTest {
     private static final Instant FIRST = Instant.parse("2024-01-01T00:00:00Z");
@@ -40,13 +40,13 @@ class ZoneSweepTest {
             "UTC");
 
     /** A cron line, and the same in other words. */
-    private record Line(String text, boolean everyHour, Predicate<LocalDateTime> due) {}
+    private record Line(String text, boolean wildcard, Predicate<LocalDateTime> due) {}
 
     private static final List<Line> LINES = List.of(
             new Line("30 2 * * *", false, t -> t.getHour() == 2 && t.getMinute() == 30),
             new Line("@daily", false, t -> t.getHour() == 0 && t.getMinute() == 0),
-            new Line("* 2 * * *", false, t -> t.getHour() == 2),
-            new Line("0 */2 * * *", false, t -> t.getHour() % 2 == 0 && t.getMinute() == 0),
+            new Line("* 2 * * *", true, t -> t.getHour() == 2),
+            new Line("0 */2 * * *", true, t -> t.getHour() % 2 == 0 && t.getMinute() == 0),
             new Line(
                     "15,45 0-3 * * mon-fri",
                     false,
@@ -143,7 +143,7 @@ class ZoneSweepTest {
         }
 
         List<Instant> slots(Line line, Instant after) {
-            return (line.everyHour() ? shown : meant)
+            return (line.wildcard() ? shown : meant)
                     .stream()
                             .filter(moment -> line.due().test(moment.local()))
                             .map(Moment::minute)

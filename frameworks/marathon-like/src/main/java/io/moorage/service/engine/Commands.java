@@ -50,17 +50,32 @@ public final class Commands {
 
     /** Changes an app, or makes it. {@code partial}: fields that are absent stay as they are. */
     public Result<Change> update(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        var current = state.app(id);
-        if (current.isPresent() && body.size() <= 2 && body.hasNonNull("version") && onlyVersion(body)) {
-            return rollBack(turn, current.get(), body.get("version").asText(), force);
-        }
-        var read = partial && current.isPresent()
-                ? AppReader.merge(current.get().definition(), body)
-                : AppReader.read(body, Optional.of(id));
-        return switch (read) {
+        return switch (readUpdate(id, body, partial)) {
             case Result.Refused<AppDefinition> refused -> new Result.Refused<>(refused.refusal());
             case Result.Ok<AppDefinition> ok -> changes(turn).want(ok.value()).apply(force);
         };
+    }
+
+    /** Returns the definition that {@link #update} would store, or its rejection. Changes nothing. */
+    public Result<AppDefinition> preview(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
+        var read = readUpdate(id, body, partial);
+        if (!(read instanceof Result.Ok<AppDefinition> ok)) {
+            return read;
+        }
+        var change = changes(turn).want(ok.value());
+        return change.validate(force)
+                .<Result<AppDefinition>>map(Result.Refused::new)
+                .orElseGet(() -> new Result.Ok<>(change.definition(id)));
+    }
+
+    private Result<AppDefinition> readUpdate(AppId id, JsonNode body, boolean partial) {
+        var current = state.app(id);
+        if (current.isPresent() && body.size() <= 2 && body.hasNonNull("version") && onlyVersion(body)) {
+            return storedVersion(current.get(), body.get("version").asText());
+        }
+        return partial && current.isPresent()
+                ? AppReader.merge(current.get().definition(), body)
+                : AppReader.read(body, Optional.of(id));
     }
 
     /**
@@ -183,13 +198,13 @@ public final class Commands {
         return body.size() == 1 || body.has("id");
     }
 
-    private Result<Change> rollBack(Turn turn, App current, String version, boolean force) {
+    private Result<AppDefinition> storedVersion(App current, String version) {
         return state.versions(current.id()).stream()
                 .filter(app -> io.moorage.service.model.Timestamps.parse(version)
                         .filter(app.version()::equals)
                         .isPresent())
                 .findFirst()
-                .map(app -> changes(turn).want(app.definition()).apply(force))
+                .<Result<AppDefinition>>map(app -> new Result.Ok<>(app.definition()))
                 .orElseGet(() -> refuse(
                         Kind.NOT_FOUND, "App '%s' does not exist in version '%s'".formatted(current.id(), version)));
     }

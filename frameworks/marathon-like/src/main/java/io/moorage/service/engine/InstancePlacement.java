@@ -34,6 +34,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private final Turn turn;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, List<Instance.Place>> placed = new HashMap<>();
+    private final Map<AppId, List<Instance.Place>> outdated = new HashMap<>();
 
     InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, Turn turn, List<Offer> given) {
         this.state = state;
@@ -52,7 +53,16 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     @Override
     public Candidate work(AppId id) {
-        return new Candidate(app(id).definition(), compared(id), round.offers());
+        return new Candidate(app(id).definition(), compared(id), outdated(id), round.offers());
+    }
+
+    private List<Instance.Place> outdated(AppId id) {
+        return outdated.computeIfAbsent(
+                id,
+                absent -> state.instances(id).stream()
+                        .filter(i -> !i.configVersion().equals(app(id).configVersion()))
+                        .map(Instance::place)
+                        .toList());
     }
 
     /** Constraints look at instances of the current configuration only, as Marathon's did. */

@@ -109,16 +109,34 @@ final class JointChange {
                 .orElseGet(() -> new Result.Ok<>(List.copyOf(steps)));
     }
 
+    /** Returns why {@link #apply} would reject the change, without changing anything. */
+    Optional<Refusal> validate(boolean force) {
+        if (plan() instanceof Result.Refused<List<Step>> refused) {
+            return Optional.of(refused.refusal());
+        }
+        var locking = locking();
+        return locking.isEmpty() || force ? Optional.empty() : Optional.of(locked(locking));
+    }
+
+    /** Returns the definition that an app would have after the change. */
+    AppDefinition definition(AppId id) {
+        return Optional.ofNullable(next.get(id))
+                .or(() -> state.app(id))
+                .orElseThrow()
+                .definition();
+    }
+
+    private Collection<Deployment> locking() {
+        return state.locking(steps.stream().map(Step::appId).toList());
+    }
+
     /** @param force whether deployments that are in the way end */
     Result<Change> apply(boolean force) {
-        if (plan() instanceof Result.Refused<List<Step>> refused) {
-            return new Result.Refused<>(refused.refusal());
+        var rejection = validate(force);
+        if (rejection.isPresent()) {
+            return new Result.Refused<>(rejection.get());
         }
-        var locking = state.locking(steps.stream().map(Step::appId).toList());
-        if (!locking.isEmpty() && !force) {
-            return new Result.Refused<>(locked(locking));
-        }
-        locking.forEach(state::remove);
+        locking().forEach(state::remove);
         steps.forEach(this::clear);
         next.values().forEach(state::put);
         var deployment = new Deployment(turn.entropy().uuid(), version.orElse(turn.now()), steps);

@@ -16,6 +16,17 @@ final class PortsDecider implements Decider<Candidate> {
         var app = candidate.app();
         var offered = offer.free(app.roles().claim()).ports();
         var missing = PortAssignment.missing(app.networking(), offered);
+        for (int port : missing) {
+            if (candidate.outdated().stream()
+                    .anyMatch(old ->
+                            old.agentId().equals(offer.agentId()) && old.ports().contains(port))) {
+                var advice = app.lifecycle().upgrade().minimumHealthCapacity() == 0
+                        ? ""
+                        : "; set upgradeStrategy.minimumHealthCapacity to 0 to stop the old instance first";
+                return no("the app's old instance holds port %d on agent '%s'%s"
+                        .formatted(port, offer.agentId().value(), advice));
+            }
+        }
         if (!missing.isEmpty()) {
             return no("agent '%s' does not offer port %s; it offers %s"
                     .formatted(

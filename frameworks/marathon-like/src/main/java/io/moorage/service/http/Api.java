@@ -19,6 +19,7 @@ public final class Api {
     private final GroupRoutes groups;
     private final DeploymentRoutes deployments;
     private final InfoRoutes info;
+    private final DryRunRoute dryRun;
 
     /** @param config the plugin's own settings, of which {@code /v2/info} shows some */
     public Api(ServiceEngine engine, Map<String, String> config) {
@@ -28,6 +29,7 @@ public final class Api {
         groups = new GroupRoutes(engine);
         deployments = new DeploymentRoutes(engine);
         info = new InfoRoutes(engine, config);
+        dryRun = new DryRunRoute(engine);
     }
 
     public Response handle(Turn turn, Request request) {
@@ -46,6 +48,7 @@ public final class Api {
             case "queue" -> queue.handle(turn, call, rest);
             case "groups" -> groups.handle(turn, call, rest);
             case "deployments" -> deployments.handle(turn, call, rest);
+            case "dry-run" -> rest.isEmpty() ? dryRun.handle(turn, call) : unknown(call);
             case "info" -> rest.isEmpty() && call.method().equals("GET") ? info.info() : unknown(call);
             case "leader" -> rest.isEmpty() && call.method().equals("GET") ? info.leader() : unknown(call);
             default -> unknown(call);

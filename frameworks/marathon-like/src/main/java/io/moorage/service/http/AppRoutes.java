@@ -168,7 +168,7 @@ final class AppRoutes {
                     "Unsupported content type '%s': %s %s requires JSON. Send the header 'Content-Type: application/json'."
                             .formatted(foreign.get(), call.method(), call.path())));
         }
-        return switch (call.body()) {
+        return switch (call.bodyAllowingDuplicateKeys()) {
             case Parsed.Document document -> then.apply(document.node());
             case Parsed.Malformed malformed ->
                 MarathonAnswer.refused(Refusal.invalidJson(List.of(new Refusal.Problem("", malformed.sentence()))));

@@ -42,6 +42,9 @@ public final class AppReader {
         } else if (changes.has("args") && !changes.has("cmd")) {
             merged.remove("cmd");
         }
+        if (DeprecatedForms.bridged(changes)) {
+            merged.remove("portDefinitions"); // The old host ports must not become additional mappings.
+        }
         merged.setAll(changes);
         return readRewritten(merged, Optional.of(current.id()), problems);
     }
@@ -182,9 +185,7 @@ public final class AppReader {
         var role = app.text("role", AppLimits.NAME_LENGTH_MAX)
                 .map(name -> RoleClaim.readRole(name, problem -> app.invalidAt("role", "%s", problem)));
         var accepted = app.texts("acceptedResourceRoles", AppLimits.CONSTRAINTS_MAX, AppLimits.NAME_LENGTH_MAX);
-        if (app.has("acceptedResourceRoles") && accepted.isEmpty()) {
-            app.invalidAt("acceptedResourceRoles", "Must not be empty. Specify a role or omit the field.");
-        }
+
         var others = accepted.stream()
                 .filter(name -> !name.equals("*"))
                 .map(name -> RoleClaim.readRole(name, problem -> app.invalidAt("acceptedResourceRoles", "%s", problem)))

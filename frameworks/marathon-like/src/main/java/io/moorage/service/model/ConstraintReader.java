@@ -2,7 +2,6 @@ package io.moorage.service.model;
 
 import io.moorage.service.model.Constraint.Operator;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,10 +27,7 @@ final class ConstraintReader {
                 readOne(entry, parts).ifPresent(constraints::add);
             }
         }
-        if (new HashSet<>(constraints).size() != constraints.size()) {
-            app.invalidAt("constraints", "A constraint is listed twice. Remove the duplicate.");
-        }
-        return constraints;
+        return constraints.stream().distinct().toList();
     }
 
     private static Optional<Constraint> readOne(Cursor at, List<String> parts) {

@@ -3,6 +3,7 @@ package io.moorage.service.model;
 import io.moorage.service.model.AppContainer.Parameter;
 import io.moorage.service.model.AppContainer.Volume;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Reads the container of a normalized definition. */
@@ -14,7 +15,10 @@ final class ContainerReader {
     }
 
     private static AppContainer readContainer(Cursor container) {
-        var type = container.text("type", AppLimits.NAME_LENGTH_MAX).orElse("MESOS");
+        var type = container
+                .text("type", AppLimits.NAME_LENGTH_MAX)
+                .orElse("MESOS")
+                .toUpperCase(Locale.ROOT);
         if (!type.equals("MESOS") && !type.equals("DOCKER")) {
             container.invalidAt("type", "Unknown container type '%s'. Use DOCKER or MESOS.", Cursor.shorten(type));
         }
@@ -68,7 +72,7 @@ final class ContainerReader {
                 volume.invalidAt(kind, "Only host volumes are supported. Specify a hostPath.");
             }
         }
-        var mode = volume.text("mode", AppLimits.NAME_LENGTH_MAX).orElse("RW");
+        var mode = volume.text("mode", AppLimits.NAME_LENGTH_MAX).orElse("RW").toUpperCase(Locale.ROOT);
         if (!mode.equals("RO") && !mode.equals("RW")) {
             volume.invalidAt("mode", "Unknown volume mode '%s'. Use RO or RW.", Cursor.shorten(mode));
         }

@@ -201,6 +201,8 @@ final class Cursor {
             var at = new Cursor(entry.getValue(), object.get().path + "/" + shorten(entry.getKey()), problems);
             if (entry.getKey().isEmpty() || entry.getKey().length() > AppLimits.NAME_LENGTH_MAX) {
                 at.invalid("The name must be 1 to %d characters long.", AppLimits.NAME_LENGTH_MAX);
+            } else if (name.equals("env") && at.has("secret")) {
+                at.invalid("Secrets are not supported yet. Use a plain string.");
             } else {
                 at.asText(AppLimits.VALUE_LENGTH_MAX).ifPresent(text -> texts.put(entry.getKey(), text));
             }

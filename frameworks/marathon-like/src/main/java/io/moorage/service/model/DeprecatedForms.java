@@ -42,13 +42,16 @@ final class DeprecatedForms {
 
     private static void rewriteUris(ObjectNode app, Problems problems) {
         var uris = app.remove("uris");
-        if (uris == null || app.has("fetch")) {
+        if (uris == null || (app.has("fetch") && !app.get("fetch").isArray())) {
             return;
         }
-        var fetch = app.putArray("fetch");
+        var fetch = app.withArrayProperty("fetch");
+        var listed = fetch.findValuesAsText("uri");
         for (var uri : new Cursor(JsonText.object().set("uris", uris), "", problems)
                 .texts("uris", AppLimits.VOLUMES_MAX, AppLimits.VALUE_LENGTH_MAX)) {
-            fetch.addObject().put("uri", uri);
+            if (!listed.contains(uri)) {
+                fetch.addObject().put("uri", uri);
+            }
         }
     }
 
@@ -88,9 +91,12 @@ final class DeprecatedForms {
                     Cursor.shorten(network));
             return;
         }
+        if (!mode.equals("container")) {
+            app.remove("ipAddress"); // Docker's network mode takes precedence.
+        }
         var networks = app.path("networks");
         if (networks.isArray() && !networks.isEmpty()) {
-            if (!networks.path(0).path("mode").asText("container").equals(mode)) {
+            if (!networks.path(0).path("mode").asText("container").equalsIgnoreCase(mode)) {
                 problems.value(
                         "/networks",
                         "Conflicts with container.docker.network (%s). Specify only one of them.",
@@ -104,7 +110,7 @@ final class DeprecatedForms {
     /** The old list wins only where the new one is absent; where both are, their numbers must agree. */
     private static void rewritePorts(ObjectNode app, Problems problems) {
         var ports = app.remove("ports");
-        if (ports == null || app.path("container").path("portMappings").isArray()) {
+        if (ports == null) {
             return;
         }
         if (!ports.isArray()) {
@@ -113,26 +119,24 @@ final class DeprecatedForms {
         }
         var definitions = app.path("portDefinitions");
         if (definitions.isArray()) {
-            if (!sameNumbers(ports, definitions)) {
+            if (!bridged(app) && !sameNumbers(ports, definitions)) {
                 problems.value("/ports", "Must list the same ports as portDefinitions. Specify only portDefinitions.");
             }
             return;
         }
-        if (!bridged(app)) {
-            var made = app.putArray("portDefinitions");
-            for (int i = 0; i < ports.size(); i++) {
-                var definition = made.addObject();
-                definition.set("port", ports.get(i));
-                if (i == 0) {
-                    definition.put("name", "default");
-                }
+        var made = app.putArray("portDefinitions");
+        for (int i = 0; i < ports.size(); i++) {
+            var definition = made.addObject();
+            definition.set("port", ports.get(i));
+            if (i == 0) {
+                definition.put("name", "default");
             }
         }
     }
 
-    private static boolean bridged(ObjectNode app) {
+    static boolean bridged(ObjectNode app) {
         var mode = app.path("networks").path(0).path("mode");
-        return !mode.isMissingNode() && !mode.asText().equals("host");
+        return !mode.isMissingNode() && !mode.asText().equalsIgnoreCase("host");
     }
 
     private static boolean sameNumbers(JsonNode ports, JsonNode definitions) {

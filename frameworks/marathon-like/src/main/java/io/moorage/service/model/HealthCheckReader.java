@@ -24,10 +24,9 @@ final class HealthCheckReader {
                 check.invalidAt("command", "Only valid with protocol COMMAND. Remove the field.");
             }
         }
-        if (check.has("path") && !protocol.http()) {
-            check.invalidAt("path", "Only valid for HTTP checks. Remove the field.");
-        }
-        var path = check.text("path", AppLimits.NAME_LENGTH_MAX * 8).orElse("/");
+        var path = check.text("path", AppLimits.NAME_LENGTH_MAX * 8)
+                .filter(given -> protocol.http())
+                .orElse("/");
         return new HealthCheckDefinition(
                 protocol,
                 path.startsWith("/") ? path : "/" + path,

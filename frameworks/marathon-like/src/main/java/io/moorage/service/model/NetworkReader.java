@@ -2,11 +2,14 @@ package io.moorage.service.model;
 
 import io.moorage.service.model.Networking.Mode;
 import io.moorage.service.model.Networking.Port;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads networks and ports of a normalized definition. */
 final class NetworkReader {
@@ -17,10 +20,10 @@ final class NetworkReader {
 
     static Networking read(Cursor app) {
         var mode = readMode(app);
-        boolean require = app.bool("requirePorts", false);
+        boolean require = app.bool("requirePorts", false) && mode == Mode.HOST;
         var ports = switch (mode) {
-            case HOST -> readDefinitions(app, require);
-            case BRIDGE -> readMappings(app, require);
+            case HOST -> readDefinitions(app);
+            case BRIDGE -> padMappings(app, readMappings(app));
         };
         checkUnique(app, mode, ports);
         return new Networking(mode, ports, require);
@@ -38,7 +41,9 @@ final class NetworkReader {
         if (network.has("name")) {
             network.invalidAt("name", "Named networks are not supported; use mode 'host' or 'container/bridge'.");
         }
-        return switch (network.text("mode", AppLimits.NAME_LENGTH_MAX).orElse("container")) {
+        return switch (network.text("mode", AppLimits.NAME_LENGTH_MAX)
+                .orElse("container")
+                .toLowerCase(Locale.ROOT)) {
             case "host" -> Mode.HOST;
             case "container/bridge" -> Mode.BRIDGE;
             default -> {
@@ -48,13 +53,7 @@ final class NetworkReader {
         };
     }
 
-    private static List<Port> readDefinitions(Cursor app, boolean require) {
-        var mappings = app.node().path("container").path("portMappings");
-        if (!mappings.isEmpty()) {
-            app.invalidAt(
-                    "container/portMappings",
-                    "Port mappings need a network of mode 'container/bridge'; use portDefinitions in host mode.");
-        }
+    private static List<Port> readDefinitions(Cursor app) {
         if (!app.has("portDefinitions")) {
             return List.of(new Port(0, 0, 0, "tcp", Optional.of(DEFAULT_NAME), new TreeMap<>()));
         }
@@ -67,13 +66,17 @@ final class NetworkReader {
                 .toList();
     }
 
-    private static List<Port> readMappings(Cursor app, boolean require) {
-        if (require) {
-            app.invalidAt("requirePorts", "Only valid in host mode. Set hostPort in the port mapping instead.");
+    /** As in Marathon, a bridged app has at least as many port mappings as it has port definitions. */
+    private static List<Port> padMappings(Cursor app, List<Port> mappings) {
+        int definitions = app.objects("portDefinitions", AppLimits.PORTS_MAX).size();
+        var ports = new ArrayList<>(mappings);
+        while (ports.size() < definitions) {
+            ports.add(new Port(0, 0, 0, "tcp", Optional.empty(), new TreeMap<>()));
         }
-        if (app.has("portDefinitions") && !app.node().get("portDefinitions").isEmpty()) {
-            app.invalidAt("portDefinitions", "Only valid in host mode. Use container.portMappings instead.");
-        }
+        return ports;
+    }
+
+    private static List<Port> readMappings(Cursor app) {
         var container = app.object("container");
         if (container.isEmpty() || !container.get().has("portMappings")) {
             return List.of(new Port(0, 0, 0, "tcp", Optional.of(DEFAULT_NAME), new TreeMap<>()));
@@ -90,7 +93,10 @@ final class NetworkReader {
     }
 
     private static String protocol(Cursor entry) {
-        var protocol = entry.text("protocol", AppLimits.NAME_LENGTH_MAX).orElse("tcp");
+        var protocol = entry.text("protocol", AppLimits.NAME_LENGTH_MAX)
+                .orElse("tcp")
+                .toLowerCase(Locale.ROOT)
+                .replace("tcp,udp", "udp,tcp");
         if (!PROTOCOLS.contains(protocol)) {
             entry.invalidAt("protocol", "Unknown protocol '%s'. Use tcp, udp or 'udp,tcp'.", Cursor.shorten(protocol));
         }
@@ -104,7 +110,7 @@ final class NetworkReader {
     private static void checkUnique(Cursor app, Mode mode, List<Port> ports) {
         var field = mode == Mode.HOST ? "portDefinitions" : "container/portMappings";
         var names = new HashSet<String>();
-        var numbers = new HashSet<Integer>();
+        var numbers = new HashSet<String>();
         for (var port : ports) {
             if (port.name().isPresent() && !names.add(port.name().get())) {
                 app.invalidAt(
@@ -113,9 +119,14 @@ final class NetworkReader {
                         port.name().get());
             }
             int number = mode == Mode.HOST ? port.servicePort() : port.hostPort();
-            if (number != 0 && !numbers.add(number)) {
+            // A bridge can map the same host port once for TCP and once for UDP.
+            var bindings = Stream.of(port.protocol().split(",", -1))
+                    .map(protocol -> number + (mode == Mode.HOST ? "" : protocol))
+                    .toList();
+            if (number != 0 && bindings.stream().anyMatch(numbers::contains)) {
                 app.invalidAt(field, "Duplicate port %d. Use unique ports, or 0 to assign one automatically.", number);
             }
+            numbers.addAll(bindings);
         }
     }
 }

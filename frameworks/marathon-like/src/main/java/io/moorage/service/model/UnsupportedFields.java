@@ -34,12 +34,5 @@ final class UnsupportedFields {
                         name, "This field is not supported yet. Remove it, or run this app on another scheduler.");
             }
         });
-        app.object("env")
-                .ifPresent(env -> env.node().properties().forEach(entry -> {
-                    if (entry.getValue().isObject()) {
-                        env.invalidAt(
-                                Cursor.shorten(entry.getKey()), "Secrets are not supported yet. Use a plain string.");
-                    }
-                }));
     }
 }

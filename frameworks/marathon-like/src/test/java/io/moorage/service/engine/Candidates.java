@@ -26,7 +26,7 @@ final class Candidates {
     static Candidate of(String field) {
         var json = "{'id':'/a','cmd':'x',%s}".formatted(field).replace('\'', '"');
         var read = AppReader.read(((Parsed.Document) JsonText.parse(json)).node(), Optional.empty());
-        return new Candidate(((Result.Ok<AppDefinition>) read).value(), List.of(), List.of());
+        return new Candidate(((Result.Ok<AppDefinition>) read).value(), List.of(), List.of(), List.of());
     }
 
     /** @param firstPort of ten */

@@ -50,7 +50,7 @@ class AppReaderTest {
                 "'taskKillGracePeriodSeconds':-1|422|/taskKillGracePeriodSeconds",
                 "'env':[]|400|/env",
                 "'env':{'A':1}|400|/env/A",
-                "'env':{'A':{'secret':'s'}}|400|/env/A",
+                "'env':{'A':{'secret':'s'}}|422|/env/A",
                 "'env':{'A=B':'x'}|422|/env",
                 "'labels':{'a':null}|400|/labels/a",
                 "'args':['a']|422|``",
@@ -70,7 +70,6 @@ class AppReaderTest {
                 "'healthChecks':[{'portIndex':3}]|422|/healthChecks(0)/portIndex",
                 "'healthChecks':[{'port':1,'portIndex':0}]|422|/healthChecks(0)/portIndex",
                 "'healthChecks':[{'protocol':'COMMAND'}]|422|/healthChecks(0)/command",
-                "'healthChecks':[{'protocol':'TCP','path':'/'}]|422|/healthChecks(0)/path",
                 "'healthChecks':[{'intervalSeconds':0}]|422|/healthChecks(0)/intervalSeconds",
                 "'healthChecks':[{},{}]|422|/healthChecks",
                 "'constraints':[['hostname']]|422|/constraints(0)",
@@ -78,14 +77,12 @@ class AppReaderTest {
                 "'constraints':[['hostname','GROUP_BY','0']]|422|/constraints(0)",
                 "'constraints':[['hostname','LIKE','(']]|422|/constraints(0)",
                 "'constraints':[['hostname','MAX_PER','x']]|422|/constraints(0)",
-                "'constraints':[['hostname','UNIQUE'],['hostname','UNIQUE']]|422|/constraints",
                 "'upgradeStrategy':{'minimumHealthCapacity':2}|422|/upgradeStrategy/minimumHealthCapacity",
                 "'killSelection':'RANDOM'|422|/killSelection",
                 "'unreachableStrategy':{'inactiveAfterSeconds':5,'expungeAfterSeconds':1}|422|/unreachableStrategy",
                 "'unreachableStrategy':'enabled'|422|/unreachableStrategy",
                 "'role':'gold','acceptedResourceRoles':['silver']|422|/acceptedResourceRoles",
                 "'acceptedResourceRoles':['gold','silver']|422|/acceptedResourceRoles",
-                "'acceptedResourceRoles':[]|422|/acceptedResourceRoles",
                 "'role':'-x'|422|/role",
                 "'fetch':[{'extract':true}]|422|/fetch(0)/uri",
                 "'uris':[' ']|422|/fetch(0)/uri",
@@ -180,5 +177,37 @@ class AppReaderTest {
         assertThat(merged.args()).containsExactly("y");
         assertThat(merged.env()).isEqualTo(app.env());
         assertThat(merged.instances()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'healthChecks':[{'protocol':'TCP','path':'/x'}]|'healthChecks':[{'protocol':'TCP'}]",
+                "'constraints':[['a','UNIQUE'],['a','unique']]|'constraints':[['a','UNIQUE']]",
+                "'acceptedResourceRoles':[]|'instances':1",
+                "'fetch':[],'uris':['/a']|'fetch':[{'uri':'/a'}]",
+                "'fetch':[{'uri':'/a'}],'uris':['/a']|'fetch':[{'uri':'/a'}]",
+                "'portDefinitions':[{'protocol':'TCP'}],'networks':[{'mode':'HOST'}]|'portDefinitions':[{}]",
+                "'container':{'type':'mesos'}|'container':{'type':'MESOS'}",
+                "'requirePorts':true,'ipAddress':{'groups':[]},$'BRIDGE'}}|$'BRIDGE'}}",
+                "'portDefinitions':[{'port':7},{}],$'BRIDGE','portMappings':[{}]}}|$'BRIDGE','portMappings':[{},{}]}}",
+                "'ports':[7],$'HOST','portMappings':[{'containerPort':80}]}}|'ports':[7],$'HOST'}}"
+            })
+    void shouldNormalizeAsMarathonDoes(String given, String canonical) {
+        var docker = "'container':{'docker':{'image':'i','network':";
+
+        assertThat(read("{'id':'a','cmd':'x'," + given.replace("$", docker) + "}"))
+                .isEqualTo(read("{'id':'a','cmd':'x'," + canonical.replace("$", docker) + "}"));
+    }
+
+    @Test
+    void shouldMapAHostPortOncePerProtocol() {
+        var app = "{'id':'a','container':{'docker':{'image':'i','network':'BRIDGE','portMappings':"
+                + "[{'hostPort':53},{'hostPort':53,'protocol':'$'}]}}}";
+
+        assertThat(read(app.replace("$", "udp")).networking().ports()).hasSize(2);
+        assertThat(refuse(app.replace("$", "udp,tcp")).details().get(0).error()).startsWith("Duplicate port 53");
     }
 }

@@ -1,0 +1,31 @@
+package io.moorage.service.model;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.json.JsonText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the settings that a partial update keeps although it does not mention them. */
+public final class RetainedFields {
+    private static final ObjectNode DEFAULTS = AppWriter.write(((Result.Ok<AppDefinition>) AppReader.read(
+                            JsonText.object().put("id", "/defaults").put("cmd", "true"), Optional.empty()))
+                    .value())
+            .without("cmd");
+
+    private RetainedFields() {}
+
+    /** Returns the top-level fields of the updated app that are neither in the update nor at their default. */
+    public static List<String> of(AppDefinition updated, ObjectNode update) {
+        var given = DeprecatedForms.rewrite(update, new Problems());
+        var fields = AppWriter.write(updated);
+        if (!updated.networking().requirePorts()) {
+            // An assigned service port is not a setting.
+            fields.path("portDefinitions").forEach(port -> ((ObjectNode) port).put("port", 0));
+        }
+        return fields.propertyStream()
+                .filter(field -> !given.has(field.getKey()) && !field.getValue().equals(DEFAULTS.get(field.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
