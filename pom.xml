@@ -61,6 +61,7 @@
     <jna.version>5.18.1</jna.version>
     <bouncycastle.version>1.83</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.18</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -212,6 +213,12 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <!-- Parses YAML definitions for 'moor run'. The JDK has no YAML parser. -->
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <!-- What Vert.x, Ratis and PF4J log through. -->
       <dependency>

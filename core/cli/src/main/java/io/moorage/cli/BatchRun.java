@@ -1,6 +1,7 @@
 package io.moorage.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.batch.Job;
 import io.moorage.cli.batch.Progress;
@@ -9,51 +10,73 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.definition.Definition;
+import io.moorage.cli.definition.Rejections;
 import io.moorage.cli.service.Cluster;
 import io.moorage.cli.text.Words;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** What {@code run} does with a file that defines a batch job. */
-final class BatchRun {
+final class BatchRun implements Submission {
     private final Verb verb;
     private final MasterClient master;
     private final Batches batches;
-    private final String file;
+    private final Definition definition;
+    private final Options options;
+    /** The IDs of the file's batch jobs. */
+    private final Set<String> siblings;
 
-    BatchRun(Verb verb, MasterClient master, String file) {
+    private Optional<String> never = Optional.empty();
+    private JsonNode response = Json.object();
+
+    BatchRun(Verb verb, MasterClient master, Definition definition, Options options, Set<String> siblings) {
         this.verb = verb;
         this.master = master;
-        this.file = file;
+        this.definition = definition;
+        this.options = options;
+        this.siblings = siblings;
         batches = new Batches(master);
     }
 
-    /** Whether a definition is one of those. */
-    static boolean takes(JsonNode definition) {
-        return definition.has("tasks") || definition.has("array");
+    @Override
+    public void validate() {
+        dryRun();
     }
 
-    ExitCode dryRun(JsonNode definition) {
-        Answer answer = ask(definition, true);
-        Optional<String> never = Cluster.read(master).neverFits(answer.json().path("definition"));
+    @Override
+    public boolean neverFits() {
+        return never.isPresent();
+    }
+
+    @Override
+    public JsonNode preview() {
+        Answer answer = dryRun();
+        never = Cluster.read(master).neverFits(answer.json().path("definition"));
         var job = new Job(answer.json());
         var json = Json.object().put("id", job.id()).put("tasks", job.tasks()).put("fits", never.isEmpty());
         never.ifPresent(why -> json.put("whyNot", why));
-        verb.answer(json);
+
         verb.say("+ %s".formatted(job.id()));
         verb.say("Would run %s, at most %d at a time."
                 .formatted(
                         Words.count(job.tasks(), "task"),
                         job.json().at("/definition/concurrency").asInt()));
         never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
-        return ExitCode.OK;
+        return json;
     }
 
-    ExitCode start(JsonNode definition, boolean detach, Duration patience) {
-        Answer answer = ask(definition, false);
-        var job = new Job(answer.json());
+    @Override
+    public void submit() {
+        response = ask(definition.json(), false).json();
+        var job = new Job(response);
         verb.say("Created %s: %s.".formatted(job.id(), Words.count(job.tasks(), "task")));
-        Optional<String> never = Cluster.read(master).neverFits(answer.json().path("definition"));
+    }
+
+    @Override
+    public JsonNode await() {
+        var job = new Job(response);
+        never = Cluster.read(master).neverFits(response.path("definition"));
         if (never.isPresent()) {
             throw FailedException.refused(
                     "The tasks of '%s' cannot be placed on any agent.".formatted(job.id()),
@@ -61,24 +84,34 @@ final class BatchRun {
                     "Cancel the job ('moor batch cancel %s') and resubmit it with fewer resources, or add a larger agent."
                             .formatted(job.id()));
         }
-        if (detach) {
-            verb.answer(answer.json());
+        if (options.detach()) {
             verb.say("Check progress with 'moor batch status %s'.".formatted(job.id()));
-            return ExitCode.OK;
+            return response;
         }
-        return end(verb, new Progress(batches, verb::say).until(job.id(), patience));
+        return report(verb, new Progress(batches, verb::say).until(job.id(), options.timeout()));
     }
 
-    private Answer ask(JsonNode definition, boolean dryRun) {
-        Answer answer = batches.create(definition, dryRun);
+    private Answer dryRun() {
+        var json = definition.json().deepCopy();
+        if (json.path("after") instanceof ArrayNode after) {
+            // These jobs do not exist yet, but will when this one is submitted.
+            after.removeIf(id -> siblings.contains(id.asText()) && !id.asText().equals(definition.id()));
+        }
+        return ask(json, true);
+    }
+
+    private Answer ask(JsonNode json, boolean dryRun) {
+        Answer answer = batches.create(json, dryRun);
         if (answer.notFound()) {
             throw FailedException.refused(
                     "The master at %s cannot run batch jobs.".formatted(master.address()),
                     "The batch framework is not running: /moorage/v1/batch is unavailable.",
                     "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
         }
-        return answer.orFail(
-                "Cannot submit the batch job in '%s'.".formatted(file),
+        return Rejections.check(
+                answer,
+                definition,
+                "Cannot submit the batch job in '%s'.".formatted(definition.file()),
                 answer.conflict()
                         ? "Inspect the job with 'moor batch status ID', rerun failed tasks with 'moor batch retry "
                                 + "ID', or remove it with 'moor batch cancel ID'."
@@ -87,6 +120,11 @@ final class BatchRun {
 
     /** Tells how a job ended; a refusal if some of its tasks failed. */
     static ExitCode end(Verb verb, Job job) {
+        verb.answer(report(verb, job));
+        return ExitCode.OK;
+    }
+
+    private static JsonNode report(Verb verb, Job job) {
         if (job.failed() > 0) {
             throw FailedException.refused(
                     "%d of %s in '%s' failed.".formatted(job.failed(), Words.count(job.tasks(), "task"), job.id()),
@@ -96,8 +134,8 @@ final class BatchRun {
                     "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
                             .formatted(job.id(), job.id(), job.id()));
         }
-        verb.answer(job.json());
+
         verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.tasks(), "task")));
-        return ExitCode.OK;
+        return job.json();
     }
 }

@@ -2,11 +2,11 @@ package io.moorage.cli;
 
 import io.moorage.api.Role;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.UserFile;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -89,7 +89,7 @@ final class IdentityOptions {
                     everybody || readwrite,
                     everybody || frameworks,
                     credentials.isPresent() ? Credentials.read(path(credentials.get())) : Credentials.NONE,
-                    (acls.isPresent() ? Acls.parse(text(acls.get())) : Acls.NONE)
+                    (acls.isPresent() ? readAcls(acls.get()) : Acls.NONE)
                             .onlyIn(roles.stream().map(Role::new).collect(Collectors.toUnmodifiableSet()))
                             .submittingRoot(rootSubmissions),
                     clusterSecret);
@@ -106,8 +106,10 @@ final class IdentityOptions {
         }
     }
 
-    private static String text(String fileOrJson) throws IOException {
-        return fileOrJson.stripLeading().startsWith("{") ? fileOrJson : Files.readString(path(fileOrJson));
+    private static Acls readAcls(String fileOrJson) {
+        return fileOrJson.stripLeading().startsWith("{")
+                ? Acls.parse(fileOrJson)
+                : UserFile.read(path(fileOrJson).toString(), Acls::parse);
     }
 
     private static Path path(String said) {

@@ -51,6 +51,12 @@ final class LogsVerb extends AskingVerb {
         super(surroundings);
     }
 
+    /** Leaves task output unchanged, including its colors. */
+    @Override
+    String printable(String text) {
+        return text;
+    }
+
     @Override
     ExitCode run() throws InterruptedException {
         if (tail.orElse(0) < 0) {

@@ -6,11 +6,10 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.UserFile;
 import io.moorage.cli.service.MaintenancePlan;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,7 +157,7 @@ final class MaintenanceVerb extends AskingVerb {
                     "Specify either machines and --start, or --file.",
                     "moor maintenance schedule MACHINE --start +2h --duration 1h");
         }
-        answer(file.map(path -> plan.set(Json.readFile(text(path), path.toString())))
+        answer(file.map(path -> plan.set(UserFile.readJson(path.toString())))
                 .orElseGet(() -> plan.add(window()))
                 .json());
         say(
@@ -194,17 +193,6 @@ final class MaintenanceVerb extends AskingVerb {
                 "A duration is a number followed by s, m, h or d. A start time is +DURATION or a timestamp "
                         + "such as 2026-01-31T22:00:00Z.",
                 "moor maintenance schedule MACHINE --start +2h --duration 1h");
-    }
-
-    private static String text(Path path) {
-        try {
-            return Files.readString(path);
-        } catch (IOException unreadable) {
-            throw FailedException.usage(
-                    "Cannot read '%s'.".formatted(path),
-                    unreadable.toString(),
-                    "Check the file's path and permissions.");
-        }
     }
 
     private ExitCode cancel(MaintenancePlan plan) {

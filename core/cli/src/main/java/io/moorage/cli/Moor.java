@@ -75,7 +75,7 @@ public final class Moor {
             var described = new CommandLine(verb.apply(surroundings));
             line.addSubcommand(asked, described);
             if (HOST_VERBS.contains(asked)) {
-                ConfigFile.apply(described, args);
+                ConfigFile.apply(described, warning -> Failures.warn(warning, surroundings), args);
             }
         } else {
             VERBS.forEach((name, make) -> line.addSubcommand(name, make.apply(surroundings)));
@@ -92,7 +92,7 @@ public final class Moor {
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {
         var spec = wrong.getCommandLine().getCommandSpec();
         boolean known = spec.parent() != null;
-        String message = String.valueOf(wrong.getMessage());
+        String message = ConfigFile.origin(wrong) + wrong.getMessage();
         var failed = FailedException.usage(
                 known
                         ? "Invalid arguments for '%s'.".formatted(spec.qualifiedName())

@@ -5,6 +5,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.text.ControlCharacters;
 import io.moorage.cli.text.Words;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -61,28 +62,37 @@ abstract class Verb implements Callable<Integer> {
     /** A line for a person; a program does not see it. */
     void say(String line) {
         if (!json()) {
-            surroundings.out().println(line);
+            surroundings.out().println(printable(line));
         }
     }
 
     void say(Object text) {
         if (!json()) {
-            surroundings.out().print(text);
+            surroundings.out().print(printable(text.toString()));
             surroundings.out().flush();
         }
+    }
+
+    /** Prepares text output for the terminal. */
+    String printable(String text) {
+        return ControlCharacters.escape(text);
+    }
+
+    void warn(String message) {
+        Failures.warn(message, surroundings);
     }
 
     /** The one answer for a program; a person does not see it. */
     void answer(JsonNode node) {
         if (json()) {
-            surroundings.out().println(Json.pretty(node));
+            surroundings.out().println(ControlCharacters.escape(Json.pretty(node)));
         }
     }
 
     /** One of many answers for a program, on a line of its own. */
     void answerLine(JsonNode node) {
         if (json()) {
-            surroundings.out().println(Json.compact(node));
+            surroundings.out().println(ControlCharacters.escape(Json.compact(node)));
         }
     }
 

@@ -34,7 +34,7 @@ class IdentityOptionsTest {
     private static IdentityConfig parsed(String... args) {
         var host = new Host();
         var line = new CommandLine(host);
-        ConfigFile.apply(line, args);
+        ConfigFile.apply(line, warning -> {}, args);
         line.parseArgs(args);
         return host.identity.config();
     }

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.text.UserText;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.KnownAuthorities;
 import java.io.IOException;
@@ -50,7 +51,7 @@ public final class Authorities {
         }
         try (var files = Files.newDirectoryStream(folder(), "*.pem")) {
             for (var file : files) {
-                known.add(Certificates.fingerprint(Certificates.parse(Files.readString(file))));
+                known.add(Certificates.fingerprint(Certificates.parse(UserText.read(file))));
             }
             return known;
         } catch (IOException | IllegalArgumentException unreadable) {

@@ -1,7 +1,8 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.UserText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,7 +31,7 @@ public final class Credential {
                 ? said
                 : lines(surroundings).stream()
                         .filter(line -> line.startsWith(master + " "))
-                        .map(line -> line.substring(line.indexOf(' ') + 1).strip())
+                        .map(line -> line.split(" ", -1)[1])
                         .findFirst();
     }
 
@@ -73,10 +74,22 @@ public final class Credential {
                         "Anyone who can read the file can act as you.",
                         "Run 'chmod 600 %s' and revoke any exposed tokens (see 'moor token list').".formatted(file));
             }
-            return Files.readAllLines(file, StandardCharsets.UTF_8);
+            return UserFile.read(file.toString(), Credential::parse);
         } catch (IOException unreadable) {
             throw FailedException.refused(
                     "Cannot read '%s'.".formatted(file), unreadable.toString(), "Set %s instead.".formatted(VARIABLE));
         }
+    }
+
+    /** Returns all lines, including comments, with single spaces between words. */
+    private static List<String> parse(String text) {
+        for (var line : UserText.lines(text)) {
+            if (!line.text().matches("\\H+\\h+\\H+(\\h+#.*)?")) {
+                throw new InvalidTextException(line.number(), "expected HOST:PORT and a token separated by whitespace");
+            }
+        }
+        return text.lines()
+                .map(line -> UserText.strip(line).replaceAll("\\h+", " "))
+                .toList();
     }
 }

@@ -28,19 +28,6 @@ public final class Json {
         }
     }
 
-    /** The tree of a file's text. */
-    public static JsonNode readFile(String text, String file) {
-        try {
-            return MAPPER.readTree(text);
-        } catch (JsonProcessingException notJson) {
-            var at = notJson.getLocation();
-            throw FailedException.usage(
-                    "'%s' is not valid JSON.".formatted(file),
-                    "Line %d, column %d: %s.".formatted(at.getLineNr(), at.getColumnNr(), notJson.getOriginalMessage()),
-                    "Fix the file and retry.");
-        }
-    }
-
     public static String compact(JsonNode node) {
         return node.toString();
     }

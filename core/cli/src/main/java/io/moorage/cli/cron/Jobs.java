@@ -3,10 +3,12 @@ package io.moorage.cli.cron;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.DryRun;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -50,6 +52,16 @@ public record Jobs(MasterClient master) {
     public Answer put(JsonNode definition) {
         var kind = definition.path("parents").isEmpty() ? "/iso8601" : "/dependency";
         return master.post(PREFIX + kind, Optional.of(definition));
+    }
+
+    /**
+     * Validates a job without storing it. Returns empty if the master is too old to do so.
+     *
+     * @param pending maps the jobs that would be stored first to their parents
+     */
+    public Optional<Answer> dryRun(JsonNode definition, JsonNode pending) {
+        return DryRun.request(
+                master, PREFIX + "/dry-run", Json.object().setAll(Map.of("job", definition, "pending", pending)));
     }
 
     public Answer runNow(String name) {

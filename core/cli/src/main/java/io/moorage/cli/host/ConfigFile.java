@@ -1,14 +1,17 @@
 package io.moorage.cli.host;
 
 import io.moorage.cli.client.FailedException;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.file.Files;
+import io.moorage.cli.client.UserFile;
+import io.moorage.cli.text.Spelling;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -23,20 +26,34 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class ConfigFile implements IDefaultValueProvider {
     private static final String FLAG = "--config";
 
-    private final Properties values;
+    private final Path file;
+    private final Map<String, ConfigSetting> values;
 
-    private ConfigFile(Properties values) {
+    private ConfigFile(Path file, Map<String, ConfigSetting> values) {
+        this.file = file;
         this.values = values;
     }
 
     /** Makes the file that the arguments name, if any, the source of what they leave out. */
-    public static void apply(CommandLine verb, String... args) {
+    public static void apply(CommandLine verb, Consumer<String> warnings, String... args) {
         Optional<Path> named = named(args);
         if (named.isPresent()) {
-            Properties values = load(named.get());
+            var values = load(named.get(), warnings);
             refuseUnknown(verb.getCommandSpec(), values, named.get());
-            verb.setDefaultValueProvider(new ConfigFile(values));
+            verb.setDefaultValueProvider(new ConfigFile(named.get(), values));
         }
+    }
+
+    /** Returns the file and line of an invalid value as a message prefix, or an empty string if it came from a flag. */
+    public static String origin(CommandLine.ParameterException invalid) {
+        if (invalid.getCommandLine().getDefaultValueProvider() instanceof ConfigFile config
+                && invalid.getArgSpec() instanceof OptionSpec option) {
+            var setting = config.values.get(key(option.longestName()));
+            if (setting != null && setting.value().contains(String.valueOf(invalid.getValue()))) {
+                return "Config file '%s', line %d: ".formatted(config.file, setting.line());
+            }
+        }
+        return "";
     }
 
     private static Optional<Path> named(String... args) {
@@ -53,34 +70,46 @@ public final class ConfigFile implements IDefaultValueProvider {
         return Optional.empty();
     }
 
-    private static Properties load(Path file) {
-        var values = new Properties();
-        try {
-            values.load(new StringReader(Files.readString(file)));
-            return values;
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw FailedException.usage(
-                    "Cannot read the config file '%s'.".formatted(file),
-                    unreadable.toString(),
-                    "Provide a properties file of flags without the leading dashes, such as http=127.0.0.1:5050.");
+    private static Map<String, ConfigSetting> load(Path file, Consumer<String> warnings) {
+        var values = new LinkedHashMap<String, ConfigSetting>();
+        for (var setting : UserFile.read(file.toString(), ConfigSetting::parseAll)) {
+            var earlier = values.put(key(setting.key()), setting);
+            if (earlier != null) {
+                warnings.accept("%s, line %d: Duplicate key '%s' overrides the value on line %d."
+                        .formatted(file, setting.line(), setting.key(), earlier.line()));
+            }
         }
+        return values;
     }
 
-    private static void refuseUnknown(CommandSpec spec, Properties values, Path file) {
+    private static void refuseUnknown(CommandSpec spec, Map<String, ConfigSetting> values, Path file) {
         var known = new TreeSet<String>();
         spec.options().stream()
                 .map(OptionSpec::longestName)
                 .filter(name -> !name.equals(FLAG) && !name.equals("--help"))
                 .forEach(name -> known.add(key(name)));
-        var unknown = new TreeSet<>(values.stringPropertyNames());
-        unknown.removeAll(known);
+        var unknown = values.values().stream()
+                .filter(setting -> !known.contains(key(setting.key())))
+                .toList();
         if (!unknown.isEmpty()) {
             throw FailedException.usage(
                     "Config file '%s' has settings that 'moor %s' does not recognize: %s."
-                            .formatted(file, spec.name(), String.join(", ", unknown)),
+                            .formatted(
+                                    file,
+                                    spec.name(),
+                                    unknown.stream().map(ConfigSetting::key).collect(Collectors.joining(", "))),
                     "Valid settings: " + String.join(", ", known) + ".",
-                    "Fix or remove these lines.");
+                    unknown.stream().map(setting -> advice(setting, known)).collect(Collectors.joining("\n")));
         }
+    }
+
+    private static String advice(ConfigSetting unknown, Set<String> known) {
+        return "Fix or remove line %d.%s"
+                .formatted(
+                        unknown.line(),
+                        Spelling.nearest(unknown.key(), known)
+                                .map(" Did you mean '%s'?"::formatted)
+                                .orElse(""));
     }
 
     private static String key(String name) {
@@ -89,6 +118,7 @@ public final class ConfigFile implements IDefaultValueProvider {
 
     @Override
     public @Nullable String defaultValue(ArgSpec argument) {
-        return argument instanceof OptionSpec option ? values.getProperty(key(option.longestName())) : null;
+        var setting = argument instanceof OptionSpec option ? values.get(key(option.longestName())) : null;
+        return setting == null ? null : setting.value();
     }
 }

@@ -2,6 +2,10 @@ package io.moorage.cli.mesos;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import io.moorage.codec.text.UserText;
 import io.moorage.endpoints.MesosDuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** How the value of one of Mesos' flags is read, as the value of one of ours. */
 enum MesosValue {
@@ -101,7 +106,17 @@ enum MesosValue {
             if (Files.size(Path.of(file)) > BYTES_MAX) {
                 throw new IllegalArgumentException("file '%s' is larger than 1 MB".formatted(file));
             }
-            return Files.readString(Path.of(file)).strip();
+            var content = UserText.read(Path.of(file));
+            // A bracket can also start an IPv6 address.
+            return UserJson.looksLikeJson(content) && content.contains("{")
+                    ? UserJson.parseOne(content, new SourceMap()).toString()
+                    : UserText.lines(content).stream().map(UserText.Line::text).collect(Collectors.joining("\n"));
+        } catch (InvalidTextException invalid) {
+            throw new IllegalArgumentException(
+                    "cannot read file '%s': %s"
+                            .formatted(
+                                    file, String.valueOf(invalid.getMessage()).replaceFirst("\\.$", "")),
+                    invalid);
         } catch (IOException unreadable) {
             throw new IllegalArgumentException("cannot read file '%s': %s".formatted(file, unreadable), unreadable);
         }

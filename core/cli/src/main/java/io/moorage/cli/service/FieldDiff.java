@@ -1,10 +1,14 @@
 package io.moorage.cli.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a definition would change, field by field. Only fields that the definition names count: the master keeps the others
@@ -16,14 +20,55 @@ public final class FieldDiff {
         public String sign() {
             return before.isEmpty() ? "+" : after.isEmpty() ? "-" : "~";
         }
+
+        /** Returns the change as a line of text. */
+        public String line() {
+            return "  %s %s: %s"
+                    .formatted(
+                            sign(),
+                            path,
+                            Stream.concat(before.stream(), after.stream())
+                                    .map(Json::compact)
+                                    .collect(Collectors.joining(" -> ")));
+        }
+
+        public JsonNode json() {
+            var json = Json.object().put("field", path);
+            before.ifPresent(value -> json.set("before", value));
+            after.ifPresent(value -> json.set("after", value));
+            return json;
+        }
     }
 
     private final List<Entry> entries = new ArrayList<>();
 
-    private FieldDiff() {}
+    /** Whether both sides are complete definitions, so that an absent field has been removed. */
+    private final boolean complete;
+
+    private FieldDiff(boolean complete) {
+        this.complete = complete;
+    }
+
+    /** Returns the changes in a master's dry-run response. For a new definition, lists only the fields given. */
+    public static List<Entry> ofDryRun(JsonNode response, JsonNode given) {
+        if (!response.has("before")) {
+            ObjectNode shown = response.path("after").deepCopy();
+            shown.properties().removeIf(field -> !given.has(field.getKey()));
+            return between(Json.object(), shown);
+        }
+        var diff = new FieldDiff(true);
+        var fields = new LinkedHashSet<String>();
+        response.path("after").fieldNames().forEachRemaining(fields::add);
+        response.path("before").fieldNames().forEachRemaining(fields::add);
+        fields.forEach(field -> diff.compare(
+                field,
+                response.path("before").path(field),
+                response.path("after").path(field)));
+        return List.copyOf(diff.entries);
+    }
 
     public static List<Entry> between(JsonNode current, JsonNode wanted) {
-        var diff = new FieldDiff();
+        var diff = new FieldDiff(false);
         wanted.properties().stream()
                 .filter(field -> !field.getKey().equals("id"))
                 .forEach(field -> diff.compare(field.getKey(), current.path(field.getKey()), field.getValue()));
@@ -50,7 +95,7 @@ public final class FieldDiff {
                 .forEach(field -> compare(path + "." + field.getKey(), before.path(field.getKey()), field.getValue()));
         // Names in these are the user's own, so one that is left out goes; elsewhere it is a default that the master
         // added.
-        if (path.equals("env") || path.equals("labels")) {
+        if (complete || path.equals("env") || path.equals("labels")) {
             before.properties().stream()
                     .filter(field -> !after.has(field.getKey()))
                     .forEach(field -> entries.add(

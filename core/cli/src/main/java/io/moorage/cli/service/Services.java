@@ -2,6 +2,7 @@ package io.moorage.cli.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.DryRun;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
@@ -63,6 +64,16 @@ public final class Services {
 
     public Answer update(String id, JsonNode fields, boolean force) {
         return master.put(MasterClient.path(APPS, id) + force(force), fields);
+    }
+
+    /** Replaces the whole definition, so that omitted fields return to their defaults. */
+    public Answer replace(String id, JsonNode app, boolean force) {
+        return master.put(MasterClient.path(APPS, id) + "?partialUpdate=false&force=" + force, app);
+    }
+
+    /** Validates an app without storing it. Returns empty if the master is too old to do so. */
+    public Optional<Answer> dryRun(JsonNode app, boolean replace, boolean force) {
+        return DryRun.request(master, "/v2/dry-run?partialUpdate=%b&force=%b".formatted(!replace, force), app);
     }
 
     public Answer restart(String id, boolean force) {

@@ -22,6 +22,7 @@ public final class Table {
         }
         rows.add(Arrays.stream(cells)
                 .map(cell -> cell.isEmpty() ? "-" : cell.replaceAll("\\s+", " "))
+                .map(ControlCharacters::escape)
                 .toList());
         return this;
     }

@@ -1,16 +1,10 @@
 package io.moorage.master.identity;
 
 import io.moorage.api.Role;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Mesos' access control lists: for each action rules of whom and what, of which the first that matches decides; where none does,
@@ -23,22 +17,6 @@ import java.util.stream.Collectors;
 public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> roles, boolean root) {
     /** Everybody may do everything. */
     public static final Acls NONE = new Acls(true, Map.of(), Set.of(), true);
-
-    /** Lists of Mesos about what Moorage does not have, or has in another way. */
-    private static final Set<String> WITHOUT_MEANING = Set.of(
-            "register_agents",
-            "view_executors",
-            "view_containers",
-            "view_resource_providers",
-            "view_standalone_containers",
-            "prune_images",
-            "mark_resource_providers_gone",
-            "modify_resource_provider_configs",
-            "attach_containers_input",
-            "attach_containers_output");
-
-    private static final List<String> WITHOUT_MEANING_BY_ENDING =
-            List.of("_disks", "_containers", "_sessions", "_as_user", "_with_user", "_user");
 
     private static final String BELOW = "/%";
 
@@ -138,60 +116,6 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
 
     /** @throws IllegalArgumentException with a sentence if it is none */
     public static Acls parse(String json) {
-        try {
-            var file = new JsonObject(json);
-            var known = new EnumMap<Action, List<Rule>>(Action.class);
-            for (var action : Action.values()) {
-                for (var key : action.keys()) {
-                    rules(file, key, action)
-                            .forEach(rule -> known.computeIfAbsent(action, any -> new ArrayList<>())
-                                    .add(rule));
-                    file.remove(key);
-                }
-            }
-            if (!(file.getValue("permissive", true) instanceof Boolean permissive)) {
-                throw new IllegalArgumentException("The ACL field 'permissive' must be true or false.");
-            }
-            file.remove("permissive");
-            file.fieldNames().stream()
-                    .filter(key -> !WITHOUT_MEANING.contains(key)
-                            && WITHOUT_MEANING_BY_ENDING.stream().noneMatch(key::endsWith))
-                    .findFirst()
-                    .ifPresent(unknown -> {
-                        throw new IllegalArgumentException(
-                                "The ACLs contain rules for unknown action '%s'. Check the spelling: these rules would have no effect."
-                                        .formatted(unknown));
-                    });
-            return new Acls(permissive, known, Set.of(), true);
-        } catch (DecodeException | ClassCastException e) {
-            throw new IllegalArgumentException(
-                    "The ACLs must be a JSON object that maps actions to lists of rules.", e);
-        }
-    }
-
-    private static List<Rule> rules(JsonObject file, String key, Action action) {
-        return file.getJsonArray(key, new JsonArray()).stream()
-                .map(JsonObject.class::cast)
-                .map(rule -> new Rule(entity(rule, key, "principals"), entity(rule, key, action.objects())))
-                .toList();
-    }
-
-    private static Entity entity(JsonObject rule, String key, String field) {
-        var said = rule.getJsonObject(field);
-        if (said == null) {
-            throw new IllegalArgumentException(
-                    "A rule for '%s' is missing '%s'. Specify {\"type\": \"ANY\"}, {\"type\": \"NONE\"} or {\"values\": [...]}."
-                            .formatted(key, field));
-        }
-        var type = said.getString("type", "SOME");
-        if (Set.of("SOME", "ANY", "NONE").contains(type)) {
-            return new Entity(
-                    Entity.Type.valueOf(type),
-                    said.getJsonArray("values", new JsonArray()).stream()
-                            .map(String.class::cast)
-                            .collect(Collectors.toUnmodifiableSet()));
-        }
-        throw new IllegalArgumentException("'%s' in a rule for '%s' has unknown type '%s'; expected SOME, ANY or NONE."
-                .formatted(field, key, type));
+        return AclReader.read(json);
     }
 }

@@ -1,8 +1,9 @@
 package io.moorage.master.identity;
 
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import io.moorage.codec.text.UserText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Principals and their secrets, from a file in either of Mesos' formats: {@code {"credentials": [{"principal": ..., "secret": ...}]}}, or
@@ -22,6 +22,7 @@ public final class Credentials {
     public static final Credentials NONE = new Credentials(Map.of());
 
     private static final int FILE_BYTES_MAX = 16 << 20;
+    private static final String EXPECTED_JSON = "expected {\"credentials\": [{\"principal\": NAME, \"secret\": TEXT}]}";
     private static final byte[] NOBODYS = new byte[32];
 
     private final Map<String, byte[]> hashes;
@@ -36,7 +37,7 @@ public final class Credentials {
             if (Files.size(file) > FILE_BYTES_MAX) {
                 throw new IOException("Credentials file '%s' is larger than %d bytes.".formatted(file, FILE_BYTES_MAX));
             }
-            return parse(Files.readString(file));
+            return parse(UserText.read(file));
         } catch (IllegalArgumentException e) {
             throw new IOException("Cannot load credentials file '%s'. %s".formatted(file, e.getMessage()), e);
         }
@@ -44,51 +45,54 @@ public final class Credentials {
 
     /** @throws IllegalArgumentException with a sentence that quotes no secret */
     public static Credentials parse(String text) {
-        return new Credentials(text.stripLeading().startsWith("{") ? ofJson(text) : ofLines(text));
+        return new Credentials(UserJson.looksLikeJson(text) ? ofJson(text) : ofLines(text));
     }
 
     private static Map<String, byte[]> ofJson(String text) {
         var hashes = new HashMap<String, byte[]>();
-        try {
-            for (var entry : new JsonObject(text).getJsonArray("credentials", new JsonArray())) {
-                var credential = (JsonObject) entry;
-                add(hashes, credential.getString("principal"), credential.getString("secret"));
+        var source = new SourceMap();
+        var file = UserJson.parseOne(text, source);
+        var entries = file.path("credentials");
+        if (!file.isObject() || (!entries.isArray() && !file.isEmpty())) {
+            throw new InvalidTextException(source.line(file, "credentials"), EXPECTED_JSON);
+        }
+        file.forEachEntry((key, value) -> {
+            if (value.isContainerNode() && !key.equals("credentials")) {
+                throw new InvalidTextException(source.line(file, key), EXPECTED_JSON);
             }
-        } catch (DecodeException | ClassCastException e) {
-            // The cause would quote what may be a secret.
-            throw new IllegalArgumentException(
-                    "The file looks like JSON but does not match {\"credentials\": [{\"principal\": NAME, \"secret\": TEXT}]}.");
+        });
+        for (var entry : entries) {
+            add(
+                    hashes,
+                    source.line(entry, "principal"),
+                    entry.path("principal").asText(""),
+                    entry.path("secret").asText(""));
         }
         return hashes;
     }
 
     private static Map<String, byte[]> ofLines(String text) {
         var hashes = new HashMap<String, byte[]>();
-        int number = 0;
-        for (var line : text.lines().toList()) {
-            number++;
-            if (line.isBlank()) {
-                continue;
+        for (var line : UserText.lines(text)) {
+            var parts = line.text().split("\\h+", -1);
+            if (parts.length < 2 || (parts.length > 2 && UserText.isContent(parts[2]))) {
+                throw new InvalidTextException(
+                        line.number(), "expected a principal and a secret separated by whitespace");
             }
-            var parts = line.strip().split("\\s+");
-            if (parts.length != 2) {
-                throw new IllegalArgumentException(
-                        "Line %d must contain a principal and a secret separated by whitespace.".formatted(number));
-            }
-            add(hashes, parts[0], parts[1]);
+            add(hashes, line.number(), parts[0], parts[1]);
         }
         return hashes;
     }
 
-    private static void add(Map<String, byte[]> hashes, @Nullable String principal, @Nullable String secret) {
-        if (principal == null || principal.isEmpty() || principal.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("Each credential needs a principal, which must not contain a colon.");
+    private static void add(Map<String, byte[]> hashes, int line, String principal, String secret) {
+        if (principal.isEmpty() || principal.indexOf(':') >= 0) {
+            throw new InvalidTextException(line, "each credential needs a principal, which must not contain a colon");
         }
-        if (secret == null || secret.isEmpty()) {
-            throw new IllegalArgumentException("Principal '%s' has no secret.".formatted(principal));
+        if (secret.isEmpty()) {
+            throw new InvalidTextException(line, "principal '%s' has no secret".formatted(principal));
         }
         if (hashes.put(principal, hash(secret)) != null) {
-            throw new IllegalArgumentException("Principal '%s' is listed twice.".formatted(principal));
+            throw new InvalidTextException(line, "principal '%s' is listed twice".formatted(principal));
         }
     }
 

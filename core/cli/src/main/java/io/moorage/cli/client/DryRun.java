@@ -1,0 +1,14 @@
+package io.moorage.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+
+/** Calls a framework's dry-run route. */
+public final class DryRun {
+    private DryRun() {}
+
+    /** Returns empty if the master lacks the route. Such a master receives only a GET request. */
+    public static Optional<Answer> request(MasterClient master, String path, JsonNode body) {
+        return master.get(path).notFound() ? Optional.empty() : Optional.of(master.post(path, Optional.of(body)));
+    }
+}

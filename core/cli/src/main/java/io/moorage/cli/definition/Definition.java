@@ -1,0 +1,57 @@
+package io.moorage.cli.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Json;
+import io.moorage.codec.text.SourceMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** One service, cron job or batch job from a file. */
+public record Definition(Kind kind, ObjectNode json, String file, SourceMap source) {
+    /** The framework that runs a definition. */
+    public enum Kind {
+        SERVICE,
+        CRON,
+        BATCH;
+
+        static Kind of(JsonNode json) {
+            if (json.has("array") || (json.has("tasks") && !isExportedApp(json))) {
+                return BATCH;
+            }
+            return isTriggered(json) || (json.has("name") && json.has("command") && !json.has("id")) ? CRON : SERVICE;
+        }
+
+        private static boolean isExportedApp(JsonNode json) {
+            return !json.path("tasks").path(0).isTextual()
+                    && Stream.of("cmd", "args", "instances", "version").anyMatch(json::has);
+        }
+    }
+
+    static boolean isTriggered(JsonNode json) {
+        return json.has("schedule") || json.has("parents");
+    }
+
+    /** Returns the absolute app ID, the cron job's name or the batch job's ID. */
+    public String id() {
+        var id = json.path(idField()).asText("");
+        return kind == Kind.SERVICE && !id.startsWith("/") ? "/" + id : id;
+    }
+
+    /** Returns the IDs of the jobs that must exist before this one. */
+    public List<String> prerequisites() {
+        return kind == Kind.SERVICE
+                ? List.of()
+                : Json.elements(json.path(kind == Kind.CRON ? "parents" : "after")).stream()
+                        .map(JsonNode::asText)
+                        .toList();
+    }
+
+    int line() {
+        return source.line(json, idField());
+    }
+
+    private String idField() {
+        return kind == Kind.CRON ? "name" : "id";
+    }
+}

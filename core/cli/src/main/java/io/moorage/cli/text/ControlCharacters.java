@@ -1,0 +1,16 @@
+package io.moorage.cli.text;
+
+import java.util.regex.Pattern;
+
+/** Escapes the characters with which users' text could control a terminal or reorder a line. */
+public final class ControlCharacters {
+    private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}&&[^\\n\\t]]");
+
+    private ControlCharacters() {}
+
+    /** Escapes in JSON notation, so that JSON output keeps its meaning. Tabs and line feeds are kept. */
+    public static String escape(String text) {
+        return UNSAFE.matcher(text.replace("\r\n", "\n"))
+                .replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0)));
+    }
+}

@@ -1,0 +1,144 @@
+package io.moorage.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs definition files against a real master with all three frameworks. */
+@EnabledOnOs(OS.LINUX)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RunEndToEndTest {
+    private final RealUp up;
+
+    RunEndToEndTest() throws IOException {
+        up = new RealUp("marathon-like", "chronos-like", "batch");
+    }
+
+    @BeforeAll
+    void start() {
+        up.start();
+    }
+
+    @AfterAll
+    void stop() {
+        up.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{id: bad, cmd: x, mem: 512M}|is a number of megabytes: write 512",
+                "{id: bad, comand: x}|Did you mean 'cmd'?",
+                "{id: g, apps: [{id: /bad, cmd: x}, {id: b}]}|'cmd' or 'args'",
+                "{name: bad, command: x, schedule: 61 * * * *}|not a valid minute",
+                "{name: bad, command: x, parents: [absent]}|does not exist",
+                "{id: bad, tasks: [x], after: [absent]}|does not exist"
+            })
+    void shouldRejectInADryRunWhatTheRealRunRejects(String text, String cause) throws IOException {
+        var dry = run(text, "--dry-run");
+        var real = run(text);
+
+        assertThat(dry.exitCode()).isEqualTo(real.exitCode()).isEqualTo(1);
+        assertThat(dry.errors()).isEqualTo(real.errors()).contains(cause, "line 1");
+        assertThat(get("/v2/apps/bad").notFound()).isTrue();
+    }
+
+    @Test
+    void shouldPreviewRunAndReimportEveryKind() throws IOException {
+        var text = String.join(
+                "\n---\n",
+                "{name: child, command: x, parents: [top]}",
+                "{name: top, command: x, schedule: R/2999-01-01/P1D, container: {image: i}, uris: [/u]}",
+                "{id: second, tasks: [true], cpus: 0.1, after: [first]}",
+                "{id: first, command: true, array: 1, cpus: 0.1}",
+                "{id: all/a, instances: 0, healthChecks: [{}], container: {docker: {image: i, network: BRIDGE}}}");
+        var paths = List.of("/v2/apps/all/a", "/v2/groups/all", "/v1/scheduler/job/top", "/v1/scheduler/job/child");
+
+        var dry = run(text, "--dry-run");
+        assertThat(dry.errors()).isEmpty();
+        assertThat(dry.output()).contains("Next: 2999-01-01", "+ child", "+ second", "+ /all/a");
+        assertThat(paths).noneMatch(path -> get(path).ok());
+
+        assertThat(run(text, "--detach", "-o", "json").json()).hasSize(5);
+        for (var path : paths) {
+            var again = run(get(path).text(), "--dry-run");
+            assertThat(again.errors()).as(path).isEmpty();
+            assertThat(again.output()).as(path).contains("No changes.");
+        }
+        assertThat(run(get("/moorage/v1/batch/first").text().replace("\"first\"", "\"copy\""), "--dry-run")
+                        .errors())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNameRetainedFieldsAndResetThemOnRequest() throws IOException {
+        run("{id: kept, cmd: x, instances: 0, env: {A: b}}");
+        var shorter = "{id: kept, cmd: x, instances: 0}";
+
+        assertThat(run(shorter).output()).contains("No changes to /kept.", "left unchanged: env. Use --replace");
+        assertThat(run(shorter, "--replace", "--dry-run").output()).contains("- env.A");
+        assertThat(run(shorter, "--replace").output()).contains("Changed /kept.");
+        assertThat(get("/v2/apps/kept").json().at("/app/env")).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfAJobThatRunsOnlyManually() throws IOException {
+        assertThat(run("{name: manual, command: true, schedule: R0//PT1H}").errors())
+                .contains("no future run");
+        assertThat(up.terminal()
+                        .master()
+                        .put("/v1/scheduler/job/manual", Json.object())
+                        .ok())
+                .isTrue();
+    }
+
+    @Test
+    void shouldEscapeControlCharacters() throws IOException {
+        run("{id: escape, instances: 0, cmd: \"a\\e[31m\\x9b\"}");
+
+        assertThat(up.terminal().run("describe", "/escape").output())
+                .contains("a\\u001B[31m\\u009B")
+                .doesNotContain("\033");
+    }
+
+    @Test
+    void shouldExplainThatTheOldInstanceHoldsThePort() throws Exception {
+        run("{id: fixed, cmd: exec sleep 600, cpus: 0.1, requirePorts: true, ports: [31555]}");
+
+        up.terminal().run("restart", "/fixed", "--detach");
+        up.await(
+                "the explanation",
+                () -> up.terminal().run("describe", "/fixed").output().contains("old instance holds port 31555"));
+
+        assertThat(run("{id: fixed, mem: 64}", "--dry-run").errors()).contains("locked");
+        assertThat(run("{id: fixed, upgradeStrategy: {minimumHealthCapacity: 0}}", "--force")
+                        .output())
+                .contains("is running: 1 of 1");
+    }
+
+    private Answer get(String path) {
+        return up.terminal().master().get(path);
+    }
+
+    private Terminal.Result run(String text, String... flags) throws IOException {
+        var file = Files.writeString(up.home().resolve("run.yaml"), text, StandardCharsets.UTF_16);
+        return up.terminal()
+                .run(Stream.concat(Stream.of("run", file.toString()), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+}
