@@ -149,7 +149,19 @@ class OutOfProcessTest {
     void shouldGoOnWithTheOthersWhenOneBurnsItsProcessorOrItsHeap() throws IOException {
         // given
         PluginZips.of("burning", BurningPlugin.class).writeTo(data.resolve("plugins/burning.zip"));
-        try (var master = RunningMaster.start(data, Map.of())) {
+        var usual = RunningMaster.LIMITS;
+        var callbackTimeout = Duration.ofMillis(1_500);
+        var limits = new MasterConfig.Limits(
+                usual.engine(),
+                usual.agentLinks(),
+                callbackTimeout,
+                usual.answerTimeout(),
+                usual.commitTimeout(),
+                usual.eventTurnsMax(),
+                usual.eventChangesMax(),
+                usual.ring());
+        try (var master =
+                RunningMaster.start(RunningMaster.config(data, Map.of()).withLimits(limits))) {
             awaitAnswer(master, "/burning", "fine");
             move(master, "burning", true);
             for (var how : new String[] {"heap", "loop"}) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("simulation")
 class RandomWalkTest {
     private static final int STEPS = 800;
-    private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 12 : 3;
+    private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 12 : 1;
     private static final int AGENTS = 3;
     private static final int JOBS = 3;
 

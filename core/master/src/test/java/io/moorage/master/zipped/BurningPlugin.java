@@ -44,10 +44,11 @@ public final class BurningPlugin implements SchedulerFactory {
     }
 
     private static void burn(String what) {
-        var heap = new ArrayList<byte[]>();
+        var heap = new ArrayList<long[]>();
         while (true) {
             if (what.equals("heap")) {
-                heap.add(new byte[1024 * 1024]);
+                // One request for the whole heap, which is as large as the master's and slow to fill.
+                heap.add(new long[(int) Math.min(Runtime.getRuntime().maxMemory() / Long.BYTES, Integer.MAX_VALUE)]);
             }
         }
     }

@@ -133,7 +133,7 @@ class JobReaderTest {
     void shouldRefuseWhatIsNoJob() {
         assertThat(refusal("[]")).contains("The job definition must be a JSON object");
         assertThat(refusal("{}")).contains("/id", "/command Must not be empty.", "/array The value is absent");
-        assertThat(refusal("{'id':'a','tasks':[]}")).contains("/tasks Must be a list of 1 to 10000 commands");
+        assertThat(refusal("{'id':'a','tasks':[]}")).contains("/tasks Must be a list of 1 to 10000 non-empty commands");
         assertThat(refusal("{'id':'a','tasks':['x','']}")).contains("/tasks Must be a list");
         assertThat(refusal("{'id':'a','tasks':[" + "'x',".repeat(10_000) + "'x']}"))
                 .contains("/tasks Too many entries: 10001 (limit 10000).");

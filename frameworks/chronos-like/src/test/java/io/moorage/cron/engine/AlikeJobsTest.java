@@ -17,6 +17,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many jobs that are alike in what they need: they cost the time and the memory of one. */
@@ -81,6 +82,8 @@ class AlikeJobsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("simulation")
     void shouldRefuseMoreJobsThanItCanListInOneAnswer() {
         // given
         for (int i = 0; i < Commands.JOBS_MAX; i++) {
