@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,6 +64,8 @@ class ZoneSweepTest {
             new Line("7 * * * *", true, t -> t.getMinute() == 7));
 
     @Test
+    @Tag("full")
+    @Tag("simulation")
     void shouldNeitherLoseNorDoubleASlotAroundAnyChangeOfClocks() {
         // given zones, but of those that share their rules only one
         var zones = new HashMap<ZoneRules, ZoneId>();
