@@ -9,6 +9,7 @@ import io.moorage.service.model.AppReader;
 import io.moorage.service.model.Refusal;
 import io.moorage.service.model.Refusal.Kind;
 import io.moorage.service.model.Result;
+import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.Collection;
@@ -144,16 +145,19 @@ public final class Commands {
         }
         var changes = changes(turn);
         for (var step : deployment.get().steps()) {
-            var before = List.copyOf(state.versions(step.appId()));
+            var before = state.versions(step.appId()).reversed().stream()
+                    .skip(1)
+                    .findFirst()
+                    .flatMap(version -> state.version(step.appId(), version));
             if (step.action() == Action.StartApplication) {
                 changes.remove(step.appId());
-            } else if (before.size() < 2) {
+            } else if (before.isEmpty()) {
                 return refuse(
                         Kind.INVALID,
                         "The previous version of app '%s' is no longer available. Submit its definition again."
                                 .formatted(step.appId()));
             } else {
-                changes.want(before.get(before.size() - 2).definition());
+                changes.want(before.get().definition());
             }
         }
         var result = changes.apply(true);
@@ -199,11 +203,8 @@ public final class Commands {
     }
 
     private Result<AppDefinition> storedVersion(App current, String version) {
-        return state.versions(current.id()).stream()
-                .filter(app -> io.moorage.service.model.Timestamps.parse(version)
-                        .filter(app.version()::equals)
-                        .isPresent())
-                .findFirst()
+        return Timestamps.parse(version)
+                .flatMap(at -> state.version(current.id(), at))
                 .<Result<AppDefinition>>map(app -> new Result.Ok<>(app.definition()))
                 .orElseGet(() -> refuse(
                         Kind.NOT_FOUND, "App '%s' does not exist in version '%s'".formatted(current.id(), version)));

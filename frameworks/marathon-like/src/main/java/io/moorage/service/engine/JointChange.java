@@ -15,6 +15,8 @@ import io.moorage.workload.launch.RoleUse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +39,7 @@ final class JointChange {
     private final Map<AppId, App> next = new LinkedHashMap<>();
     private final List<Step> steps = new ArrayList<>();
     private final Set<Role> roles = new TreeSet<>(Role.BY_TREE);
-    /** All whose ports are taken. */
-    private Collection<App> known;
+    private final Set<Integer> addedPorts = new HashSet<>();
 
     private Optional<Refusal> refusal = Optional.empty();
     private Optional<Instant> version = Optional.empty();
@@ -49,8 +50,7 @@ final class JointChange {
         this.state = state;
         this.turn = turn;
         roles.addAll(state.roles().roles());
-        known = state.apps();
-        apps = known.size();
+        apps = state.apps().size();
     }
 
     /** Makes an app, or makes it what is given. */
@@ -61,7 +61,12 @@ final class JointChange {
             return this;
         }
         var before = current.map(App::definition);
-        var assigned = ServicePorts.assign(given, before, known);
+        var ownPorts = before.map(app -> app.networking().servicePorts()).orElse(List.of());
+        var assigned = ServicePorts.assign(
+                given,
+                before,
+                port -> addedPorts.contains(port)
+                        || state.servicePortUses(port) > Collections.frequency(ownPorts, port));
         if (assigned.isEmpty()) {
             refuse(noPort());
         } else if (current.isEmpty()) {
@@ -157,10 +162,7 @@ final class JointChange {
     }
 
     private void add(App app, Action action) {
-        if (next.isEmpty()) {
-            known = new ArrayList<>(known);
-        }
-        known.add(app);
+        addedPorts.addAll(app.definition().networking().servicePorts());
         if (next.put(app.id(), app) != null) {
             refuse(Refusal.of(Kind.INVALID, "App '%s' is listed twice. Remove the duplicate.".formatted(app.id())));
         }

@@ -3,10 +3,9 @@ package io.moorage.service.engine;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.IntPredicate;
 
 /** Gives each port without a service port one of its own; an app keeps those that it had. */
 final class ServicePorts {
@@ -16,15 +15,14 @@ final class ServicePorts {
     private ServicePorts() {}
 
     /** Empty if all are taken. */
-    static Optional<AppDefinition> assign(AppDefinition wanted, Optional<AppDefinition> before, Collection<App> apps) {
+    static Optional<AppDefinition> assign(
+            AppDefinition wanted, Optional<AppDefinition> before, IntPredicate usedByOthers) {
         var networking = wanted.networking();
         if (!networking.servicePorts().contains(0)) {
             return Optional.of(wanted);
         }
-        var taken = new HashSet<>(networking.servicePorts());
-        apps.stream()
-                .filter(app -> !app.id().equals(wanted.id()))
-                .forEach(app -> taken.addAll(app.definition().networking().servicePorts()));
+        var own = new HashSet<>(networking.servicePorts());
+        var taken = usedByOthers.or(own::contains);
         var ports = new ArrayList<Networking.Port>();
         for (int i = 0; i < networking.ports().size(); i++) {
             var port = networking.ports().get(i);
@@ -33,7 +31,7 @@ final class ServicePorts {
                 if (number == 0) {
                     return Optional.empty();
                 }
-                taken.add(number);
+                own.add(number);
                 port = port.withServicePort(number);
             }
             ports.add(port);
@@ -41,16 +39,16 @@ final class ServicePorts {
         return Optional.of(wanted.withNetworking(networking.withPorts(ports)));
     }
 
-    private static Optional<Integer> kept(Optional<AppDefinition> before, int index, Set<Integer> taken) {
+    private static Optional<Integer> kept(Optional<AppDefinition> before, int index, IntPredicate taken) {
         return before.map(app -> app.networking().servicePorts())
                 .filter(ports -> index < ports.size())
                 .map(ports -> ports.get(index))
-                .filter(port -> !taken.contains(port));
+                .filter(port -> !taken.test(port));
     }
 
-    private static int free(Set<Integer> taken) {
+    private static int free(IntPredicate taken) {
         for (int port = FIRST; port <= LAST; port++) {
-            if (!taken.contains(port)) {
+            if (!taken.test(port)) {
                 return port;
             }
         }

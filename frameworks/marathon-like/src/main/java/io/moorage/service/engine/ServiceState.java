@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class ServiceState {
     public static final int VERSIONS_MAX = 50;
 
     private final SortedMap<AppId, App> apps = new TreeMap<>();
-
+    private final Map<Integer, Integer> servicePortUses = new HashMap<>();
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
     private final Map<AppId, AppHistory> histories = new TreeMap<>();
@@ -58,11 +59,19 @@ public final class ServiceState {
         return Optional.ofNullable(apps.get(id));
     }
 
-    /** Oldest first, the current one included. Each call decodes them and skips unreadable ones. */
-    public Collection<App> versions(AppId id) {
-        return versions.oldestFirst(id).stream()
-                .flatMap(version -> versions.read(id, version).stream())
-                .toList();
+    /** Oldest first, the current one included. */
+    public List<Instant> versions(AppId id) {
+        return versions.oldestFirst(id);
+    }
+
+    /** The app as it was in a version; empty if that version is unknown or unreadable. */
+    public Optional<App> version(AppId id, Instant version) {
+        return app(id).filter(app -> app.version().equals(version)).or(() -> versions.read(id, version));
+    }
+
+    /** How often a service port occurs in the current definitions. */
+    int servicePortUses(int port) {
+        return servicePortUses.getOrDefault(port, 0);
     }
 
     public Optional<Instance> instance(TaskId id) {
@@ -125,12 +134,15 @@ public final class ServiceState {
 
     private void keep(App app) {
         roles.add(app.definition().roles().role());
-
+        app.definition().networking().servicePorts().forEach(port -> servicePortUses.merge(port, 1, Integer::sum));
         Optional.ofNullable(apps.put(app.id(), app)).ifPresent(this::release);
     }
 
     private void release(App app) {
         roles.remove(app.definition().roles().role());
+        for (int port : app.definition().networking().servicePorts()) {
+            servicePortUses.computeIfPresent(port, (same, uses) -> uses == 1 ? null : uses - 1);
+        }
     }
 
     void removeApp(AppId id) {

@@ -14,11 +14,11 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.LazyJson;
 import io.moorage.workload.json.Parsed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** {@code /v2/apps} and what is below it, but for tasks. */
@@ -50,7 +50,7 @@ final class AppRoutes {
         var list = body.putArray("apps");
         for (var app : engine.state().apps()) {
             if (filter instanceof Result.Ok<AppFilter> ok && ok.value().accepts(app.definition())) {
-                list.add(new AppJson(engine, turn.now()).info(app, call, false));
+                list.add(LazyJson.of(() -> new AppJson(engine, turn.now()).info(app, call, false)));
             }
         }
         return Answer.json(200, body);
@@ -127,7 +127,7 @@ final class AppRoutes {
             var versions = new ArrayList<>(engine.state().versions(app.id()));
             Collections.reverse(versions);
             var list = body.putArray("versions");
-            versions.forEach(version -> list.add(Timestamps.print(version.version())));
+            versions.forEach(version -> list.add(Timestamps.print(version)));
             return Answer.json(200, body);
         });
     }
@@ -138,9 +138,8 @@ final class AppRoutes {
         }
         return withApp(
                 path,
-                app -> engine.state().versions(app.id()).stream()
-                        .filter(v -> Timestamps.parse(version).equals(Optional.of(v.version())))
-                        .findFirst()
+                app -> Timestamps.parse(version)
+                        .flatMap(at -> engine.state().version(app.id(), at))
                         .map(v -> Answer.json(200, AppJson.withVersion(v, AppWriter.write(v.definition()))))
                         .orElseGet(() -> Answer.message(
                                 404, "App '%s' does not exist in version '%s'".formatted(app.id(), version))));
