@@ -27,6 +27,7 @@
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
+    <module>frameworks/mesos-driver</module>
     <module>agent/engine</module>
     <module>agent/daemon</module>
     <module>core/grid</module>
@@ -75,6 +76,8 @@
     <japicmp.version>0.23.1</japicmp.version>
     <playwright.version>1.62.0</playwright.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <!-- The interfaces and messages that the driver in frameworks/mesos-driver implements. -->
+    <mesos.version>1.11.0</mesos.version>
     <quartz.version>2.5.0</quartz.version>
 
     <errorprone.version>2.50.0</errorprone.version>

@@ -145,6 +145,12 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-mesos-driver</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>

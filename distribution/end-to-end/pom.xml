@@ -49,6 +49,20 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- Builds the client jars, which the archive includes. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-mesos-driver</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>

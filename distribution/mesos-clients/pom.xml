@@ -68,6 +68,13 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- First, because it replaces classes of the Mesos jar that the next dependency brings. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-mesos-driver</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- A scheduler's side of Mesos' HTTP API that Singularity and others were built on. -->
     <dependency>
       <groupId>com.mesosphere.mesos.rx.java</groupId>

@@ -94,35 +94,65 @@ print_progress() {
   done
 }
 
-# Builds the product if the sources changed. $1 is "benchmarks" to include them.
-build() {
+# Concurrent builds would write to the same target directories.
+with_build_lock() {
   mkdir -p "$root/.build"
-  need_java jdk
-  if is_up_to_date "$1"; then return; fi
-  # Concurrent builds would write to the same target directories.
   exec 9>"$root/.build/lock"
   if command -v flock >/dev/null; then flock 9; fi
-  if ! is_up_to_date "$1"; then compile "$1" 9>&-; fi
+  "$@" 9>&-
   exec 9>&-
 }
 
-compile() {
-  local options=(-T1C -Dmoorage.skipAnalysis -Dmoorage.test.skipCompile -DskipTests) started=$SECONDS
-  [ "$1" = benchmarks ] || options+=(-Dmoorage.skipBenchmarks)
-  need_maven
-  want_npm
+# Packages module $1 and its dependencies, without tests. The other arguments are Maven options.
+package_module() {
   say "moor: building (log: .build/build.log)"
-  # The stamp predates the build, so that an edit during the build triggers another.
-  echo "$1" >"$root/.build/stamp.new"
-  # Maven would leave the jars of dependencies that are no longer used.
-  rm -rf "$root/distribution/launcher/target/lib"
-  if ! maven "${options[@]}" -pl distribution/launcher -am package 2>&1 </dev/null |
-    tee "$root/.build/build.log" | print_progress; then
+  if ! maven -T1C -Dmoorage.skipAnalysis -Dmoorage.test.skipCompile -DskipTests "${@:2}" -pl "$1" -am package \
+    2>&1 </dev/null | tee "$root/.build/build.log" | print_progress; then
     tail -n 30 "$root/.build/build.log" >&2
     fail "The build failed." "Maven's last output is above; the full log is $root/.build/build.log." \
       "Fix the error above and retry."
   fi
+}
+
+# Builds the product if the sources changed. $1 is "benchmarks" to include them.
+build() {
+  need_java jdk
+  is_up_to_date "$1" || with_build_lock compile "$1"
+}
+
+compile() {
+  local arguments=(distribution/launcher) started=$SECONDS
+  # The previous holder of the lock may have done the work.
+  if is_up_to_date "$1"; then return; fi
+  [ "$1" = benchmarks ] || arguments+=(-Dmoorage.skipBenchmarks)
+  need_maven
+  want_npm
+  # The stamp predates the build, so that an edit during the build triggers another.
+  echo "$1" >"$root/.build/stamp.new"
+  # Maven would leave the jars of dependencies that are no longer used.
+  rm -rf "$root/distribution/launcher/target/lib"
+  package_module "${arguments[@]}"
   keep_built
   mv "$root/.build/stamp.new" "$root/.build/stamp"
   say "moor: built in $((SECONDS - started)) s."
+}
+
+# Builds the client jar of frameworks/$1 if its sources changed. Every client includes the Mesos driver.
+build_client() {
+  local jar=$root/.build/clients/moorage-$1.jar
+  local sources=("$root/pom.xml" "$root"/frameworks/{mesos-driver,"$1"}/{pom.xml,src/main})
+  if [ ! -f "$jar" ] || [ -n "$(find "${sources[@]}" -newer "$jar" 2>/dev/null)" ]; then
+    with_build_lock compile_client "$1"
+  fi
+}
+
+compile_client() {
+  local jar=$root/.build/clients/moorage-$1.jar
+  need_java jdk
+  need_maven
+  package_module "frameworks/$1"
+  mkdir -p "$root/.build/clients"
+  # Renaming leaves the old file intact for running frameworks.
+  cp "$root/frameworks/$1/target/moorage-$1.jar" "$jar.new"
+  mv "$jar.new" "$jar"
 }

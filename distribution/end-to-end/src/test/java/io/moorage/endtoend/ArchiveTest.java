@@ -90,6 +90,11 @@ class ArchiveTest {
     }
 
     @Test
+    void shouldContainTheClientJars() throws Exception {
+        assertThat(Path.of(moorage.moor("classpath", "mesos").output().strip())).isNotEmptyFile();
+    }
+
+    @Test
     void shouldSayItsVersionAndItsVerbs() throws Exception {
         // when
         var version = moorage.moor("version");

@@ -1,0 +1,103 @@
+package io.moorage.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.mesos.MesosSchedulerDriver;
+import org.apache.mesos.Protos.CommandInfo;
+import org.apache.mesos.Protos.FrameworkInfo;
+import org.apache.mesos.Protos.MasterInfo;
+import org.apache.mesos.Protos.Offer;
+import org.apache.mesos.Protos.Status;
+import org.apache.mesos.Protos.TaskID;
+import org.apache.mesos.Protos.TaskInfo;
+import org.apache.mesos.Protos.TaskState;
+import org.apache.mesos.Protos.TaskStatus;
+import org.apache.mesos.Scheduler;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A libmesos framework, compiled against Mesos 1.0, with the replacement driver and a real master. */
+@Timeout(180)
+class SchedulerDriverTest {
+    private record Callback(String name, Object lastArgument) {}
+
+    private final BlockingQueue<Callback> callbacks = new LinkedBlockingQueue<>();
+    private final Scheduler scheduler = (Scheduler) Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Scheduler.class},
+            (proxy, method, arguments) ->
+                    callbacks.add(new Callback(method.getName(), arguments[arguments.length - 1])));
+
+    @Test
+    void shouldKeepATaskAcrossASchedulerFailoverAndKillIt(@TempDir Path home) throws Exception {
+        try (var moor = new MoorUp(home)) {
+            // given
+            var framework =
+                    FrameworkInfo.newBuilder().setUser("").setName("driver").setFailoverTimeout(60);
+            var first = new MesosSchedulerDriver(
+                    scheduler, framework.build(), moor.address().getAuthority());
+            first.start();
+            var declined = nextOffer();
+            first.launchTasks(List.of(declined.getId()), List.of());
+            first.reviveOffers();
+            var offer = nextOffer();
+            var task = sleeper(offer);
+            first.launchTasks(List.of(offer.getId()), List.of(task));
+            awaitState(TaskState.TASK_RUNNING);
+
+            // when
+            var second = new MesosSchedulerDriver(
+                    scheduler,
+                    framework.setId(offer.getFrameworkId()).build(),
+                    moor.address().toString());
+            second.start();
+            assertThat(first.join()).isEqualTo(Status.DRIVER_ABORTED);
+            assertThat(((MasterInfo) next("registered")).getPort())
+                    .isEqualTo(moor.address().getPort());
+            second.reconcileTasks(List.of());
+            awaitState(TaskState.TASK_RUNNING);
+            second.killTask(task.getTaskId());
+
+            // then
+            awaitState(TaskState.TASK_KILLED);
+            assertThat(second.stop()).isEqualTo(Status.DRIVER_STOPPED);
+            var afterTeardown = new MesosSchedulerDriver(
+                    scheduler, framework.build(), moor.address().toString());
+            assertThat(afterTeardown.run()).isEqualTo(Status.DRIVER_ABORTED);
+            assertThat(next("error")).isEqualTo("Framework has been removed");
+        }
+    }
+
+    private static TaskInfo sleeper(Offer offer) {
+        return TaskInfo.newBuilder()
+                .setName("sleeper")
+                .setTaskId(TaskID.newBuilder().setValue("sleeper"))
+                .setSlaveId(offer.getSlaveId())
+                .addAllResources(offer.getResourcesList())
+                .setCommand(CommandInfo.newBuilder().setValue("exec sleep 600"))
+                .build();
+    }
+
+    private Offer nextOffer() throws InterruptedException {
+        return (Offer) ((List<?>) next("resourceOffers")).getFirst();
+    }
+
+    private void awaitState(TaskState state) throws InterruptedException {
+        TaskState seen;
+        do {
+            seen = ((TaskStatus) next("statusUpdate")).getState();
+            assertThat(seen).isIn(TaskState.TASK_STARTING, TaskState.TASK_RUNNING, state);
+        } while (seen != state);
+    }
+
+    private Object next(String name) throws InterruptedException {
+        var callback = callbacks.take();
+        return callback.name().equals(name) ? callback.lastArgument() : next(name);
+    }
+}
