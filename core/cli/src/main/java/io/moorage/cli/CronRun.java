@@ -27,8 +27,8 @@ record CronRun(Verb verb, Jobs jobs, Definition definition, Map<String, Definiti
     public JsonNode preview() {
         var plan = dryRun().orElseThrow(() -> FailedException.usage(
                 "Cannot preview job '%s'.".formatted(definition.id()),
-                "The master is older than this CLI, or its cron framework is not running.",
-                "Check 'moor plugin list', or upgrade the master."));
+                "You have no write access, the master is older than this CLI, or its cron framework is not running.",
+                "Check your token and 'moor plugin list', or upgrade the master."));
         var diff = FieldDiff.ofDryRun(plan, definition.json());
         var slots = plan.path("nextSlots").valueStream().map(JsonNode::asText).toList();
         verb.say("%s %s".formatted(plan.has("before") ? (diff.isEmpty() ? "=" : "~") : "+", definition.id()));

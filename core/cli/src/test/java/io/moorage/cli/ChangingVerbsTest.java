@@ -144,6 +144,22 @@ class ChangingVerbsTest {
     }
 
     @Test
+    void shouldPreviewWithoutValidationForAReadOnlyCaller() throws IOException {
+        // given
+        master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"))
+                .answer("GET /v2/dry-run", 405, "{}").answer("POST /v2/dry-run", 403, "{}");
+
+        // when
+        var result = terminal.run("run", file("{id: web, instances: 5}"), "--dry-run");
+
+        // then
+        assertThat(master.requests()).contains("POST /v2/dry-run");
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        assertThat(result.output()).contains("instances");
+        assertThat(result.errors()).contains("was not validated: you have no write access");
+    }
+
+    @Test
     void shouldShowFieldByFieldWhatWouldChangeAndChangeNothing() throws IOException {
         // given
         master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import java.net.HttpURLConnection;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
@@ -7,8 +8,8 @@ import java.util.Optional;
 public final class DryRun {
     private DryRun() {}
 
-    /** Returns empty if the master lacks the route. Such a master receives only a GET request. */
+    /** Returns empty if the caller is read-only or the master lacks the route. Such a master receives only a GET. */
     public static Optional<Answer> request(MasterClient master, String path, JsonNode body) {
-        return master.get(path).notFound() ? Optional.empty() : Optional.of(master.post(path, Optional.of(body)));
+        return master.get(path).notFound() ? Optional.empty() : Optional.of(master.post(path, Optional.of(body))).filter(answer -> answer.status() != HttpURLConnection.HTTP_FORBIDDEN);
     }
 }
