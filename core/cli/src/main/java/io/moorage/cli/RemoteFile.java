@@ -39,6 +39,7 @@ interface RemoteFile {
     }
 
     /** Streams from an offset to the file's current end, with a notice in place of trimmed output. */
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes only an Enumeration.
     default InputStream from(long start) {
         return new SequenceInputStream(new Enumeration<InputStream>() {
             private long offset = start;

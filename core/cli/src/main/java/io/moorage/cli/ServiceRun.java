@@ -50,7 +50,8 @@ final class ServiceRun implements Submission {
         var plan = dryRun();
         if (plan.isEmpty()) {
             verb.warn(
-                    "'%s' was not validated: you have no write access, or the master is too old or cannot run services.".formatted(id));
+                    "'%s' was not validated: you have no write access, or the master is too old or cannot run services."
+                            .formatted(id));
         }
         var diff = plan.map(known -> FieldDiff.ofDryRun(known, definition.json()))
                 .orElseGet(() -> FieldDiff.between(current.map(App::json).orElse(Json.object()), definition.json()));

@@ -147,7 +147,8 @@ class ChangingVerbsTest {
     void shouldPreviewWithoutValidationForAReadOnlyCaller() throws IOException {
         // given
         master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"))
-                .answer("GET /v2/dry-run", 405, "{}").answer("POST /v2/dry-run", 403, "{}");
+                .answer("GET /v2/dry-run", 405, "{}")
+                .answer("POST /v2/dry-run", 403, "{}");
 
         // when
         var result = terminal.run("run", file("{id: web, instances: 5}"), "--dry-run");

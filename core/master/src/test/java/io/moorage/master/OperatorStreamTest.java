@@ -201,7 +201,7 @@ class OperatorStreamTest {
                 }
             }
             assertThat(refused).hasSize(1);
-            assertThat(readThrough(refused.getFirst(), "operators."))
+            assertThat(readThrough(refused.getFirst(), "(limit 1000)"))
                     .contains("Service Unavailable")
                     .contains("retry-after: 1")
                     .contains("Too many operator streams (limit 1000)");

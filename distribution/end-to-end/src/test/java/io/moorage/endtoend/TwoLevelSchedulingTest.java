@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * frameworks run in the test's master, so that each of their decisions is the test's.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("full")
+@Tag("scenarios")
 class TwoLevelSchedulingTest {
     private static final Resources SMALL = Resources.of(1, 128, 10);
     private static final Filters LONG = new Filters(Duration.ofHours(1));

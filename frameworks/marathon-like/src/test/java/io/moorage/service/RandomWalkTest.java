@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("simulation")
 class RandomWalkTest {
-    private static final int STEPS = 2_000;
+    private static final int STEPS = Boolean.getBoolean("moorage.test.full") ? 2_000 : 400;
     private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 50 : 5;
     private static final int AGENTS = 4;
     /** In every so many a walk maintenance is planned and cancelled, too. */

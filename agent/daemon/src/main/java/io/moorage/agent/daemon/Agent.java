@@ -4,6 +4,7 @@ import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.agent.daemon.http.AgentRoutes;
 import io.moorage.agent.daemon.http.CallerGate;
 import io.moorage.agent.daemon.http.HostView;
+import io.moorage.agent.daemon.http.RuntimeReports;
 import io.moorage.agent.daemon.http.TaskHistory;
 import io.moorage.agent.daemon.http.ThisAgent;
 import io.moorage.agent.daemon.journal.Journal;

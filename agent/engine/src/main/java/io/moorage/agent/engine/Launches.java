@@ -129,7 +129,7 @@ final class Launches {
         }
         if (agentVersion != image.agentVersion()) {
             return Optional.of(
-                    ("Cannot launch task '%s': the agent resources changed after the offer was made (version %d, now %d). Wait for a new offer.")
+                    "Cannot launch task '%s': the agent resources changed after the offer was made (version %d, now %d). Wait for a new offer."
                             .formatted(id, agentVersion, image.agentVersion()));
         }
         return Capacity.lack(image.total(), image.used(), task.resources())

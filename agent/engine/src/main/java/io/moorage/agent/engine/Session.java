@@ -87,7 +87,7 @@ final class Session {
         var own = image.clusterId().filter(id -> !id.equals(epoch.clusterId()));
         if (own.isPresent()) {
             return Optional.of(
-                    ("Agent '%s' belongs to cluster '%s', but this master belongs to cluster '%s'. Point the agent at its own masters, or start it with an empty data directory to join the other cluster.")
+                    "Agent '%s' belongs to cluster '%s', but this master belongs to cluster '%s'. Point the agent at its own masters, or start it with an empty data directory to join the other cluster."
                             .formatted(
                                     image.agentId().map(id -> id.value()).orElse(""),
                                     own.orElseThrow().value(),

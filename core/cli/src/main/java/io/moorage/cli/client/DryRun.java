@@ -1,7 +1,7 @@
 package io.moorage.cli.client;
 
-import java.net.HttpURLConnection;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.HttpURLConnection;
 import java.util.Optional;
 
 /** Calls a framework's dry-run route. */
@@ -10,6 +10,9 @@ public final class DryRun {
 
     /** Returns empty if the caller is read-only or the master lacks the route. Such a master receives only a GET. */
     public static Optional<Answer> request(MasterClient master, String path, JsonNode body) {
-        return master.get(path).notFound() ? Optional.empty() : Optional.of(master.post(path, Optional.of(body))).filter(answer -> answer.status() != HttpURLConnection.HTTP_FORBIDDEN);
+        return master.get(path).notFound()
+                ? Optional.empty()
+                : Optional.of(master.post(path, Optional.of(body)))
+                        .filter(answer -> answer.status() != HttpURLConnection.HTTP_FORBIDDEN);
     }
 }

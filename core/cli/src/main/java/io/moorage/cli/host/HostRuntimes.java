@@ -1,6 +1,6 @@
 package io.moorage.cli.host;
 
-import io.moorage.agent.daemon.RuntimeReports;
+import io.moorage.agent.daemon.http.RuntimeReports;
 import io.moorage.agent.runtime.docker.DockerDiscovery;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.api.RuntimeStatus;

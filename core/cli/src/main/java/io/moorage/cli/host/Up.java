@@ -219,7 +219,8 @@ public final class Up implements AutoCloseable {
         for (long look = 1; connectedAgents().size() < agents.size(); look++) {
             replaceGone();
             if (look % (LOOK_DOWN_MILLIS / LOOK_MILLIS) == 0
-                    && connectedAgents().size() >= awaited() && agents.stream().noneMatch(agent -> agent.image().gone())) {
+                    && connectedAgents().size() >= awaited()
+                    && agents.stream().noneMatch(agent -> agent.image().gone())) {
                 return;
             }
             if (System.nanoTime() > until) {

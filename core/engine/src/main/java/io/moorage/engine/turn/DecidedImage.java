@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The committed image: what the registry's commands add up to, by the same appliers that the loop uses. The registry writes
@@ -63,9 +62,9 @@ public final class DecidedImage implements CommittedImage {
 
     @Override
     public void readFrom(InputStream in) throws IOException {
-        var image = new AtomicReference<>(Decided.EMPTY);
-        CommandFraming.read(in, turn -> image.set(codec.replay(image.get(), turn)));
-        decided = image.get();
+        Decided[] image = {Decided.EMPTY};
+        CommandFraming.read(in, turn -> image[0] = codec.replay(image[0], turn));
+        decided = image[0];
     }
 
     @Override

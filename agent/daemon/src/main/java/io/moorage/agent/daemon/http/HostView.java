@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon.http;
 
-import io.moorage.agent.daemon.RuntimeReports;
 import io.moorage.endpoints.ProcessLog;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -62,7 +62,7 @@ record FileScan(List<RecordFormat.Read> records, List<Damage> damages, int tornB
 
     private static JournalException newer(Path file, int found, int known) {
         return new JournalException(
-                ("Journal file '%s' contains a record of version %d, but this agent supports versions up to %d. Run the newer agent, or start this agent with an empty data directory.")
+                "Journal file '%s' contains a record of version %d, but this agent supports versions up to %d. Run the newer agent, or start this agent with an empty data directory."
                         .formatted(file, found, known),
                 null);
     }

@@ -19,9 +19,6 @@ final class ShellTermination {
     private static final String HANDLER =
             "trap 'while kill -0 -1; do sleep 0.1 || sleep 1; done 2>/dev/null; exit 143' TERM; ";
 
-    /** Lists the processes first, so that commands started by a signal handler are not signalled. */
-    private static final String SIGNAL_ALL = "trap '' TERM; cd /proc && set -- [0-9]* && shift %d && kill \"$@\"";
-
     private ShellTermination() {}
 
     /** Adds the handler if the container is to run {@code /bin/sh -c COMMAND}. */
@@ -46,9 +43,11 @@ final class ShellTermination {
             }
             // Docker's init would forward the signal, and the command would receive it twice.
             int skipped = Boolean.TRUE.equals(container.getHostConfig().getInit()) ? 1 : 0;
-            var exec = engine.call(docker -> docker.execCreateCmd(name)
-                    .withCmd(SHELL, "-c", SIGNAL_ALL.formatted(skipped))
-                    .exec());
+            // Lists the processes first, so that commands started by a signal handler are not signalled. This is safe
+            // only in a private PID namespace; DockerParameters does not allow 'pid'.
+            String script = "trap '' TERM; cd /proc && set -- [0-9]* && shift %d && kill \"$@\"".formatted(skipped);
+            var exec = engine.call(docker ->
+                    docker.execCreateCmd(name).withCmd(SHELL, "-c", script).exec());
             return engine.post("/exec/" + exec.getId() + "/start", "{\"Detach\":true}");
         } catch (DockerException e) {
             LOG.debug("Cannot signal all processes of container '{}': {}", name, e.getMessage());

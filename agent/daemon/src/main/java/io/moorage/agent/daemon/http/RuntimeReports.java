@@ -1,4 +1,4 @@
-package io.moorage.agent.daemon;
+package io.moorage.agent.daemon.http;
 
 import io.moorage.api.RuntimeStatus;
 import java.util.List;
