@@ -28,6 +28,7 @@
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
     <module>frameworks/mesos-driver</module>
+    <module>frameworks/spark</module>
     <module>agent/engine</module>
     <module>agent/daemon</module>
     <module>core/grid</module>
@@ -42,6 +43,7 @@
     <module>distribution/browser-tests</module>
     <module>distribution/launcher</module>
     <module>distribution/mesos-clients</module>
+    <module>distribution/spark-tests</module>
     <module>distribution/compatibility-tests</module>
     <module>distribution/architecture-tests</module>
   </modules>
@@ -78,6 +80,9 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The interfaces and messages that the driver in frameworks/mesos-driver implements. -->
     <mesos.version>1.11.0</mesos.version>
+    <!-- The scheduler classes that frameworks/spark extends, and their Scala. Neither is shipped. -->
+    <spark.version>4.3.0</spark.version>
+    <scala.version>2.13.18</scala.version>
     <quartz.version>2.5.0</quartz.version>
 
     <errorprone.version>2.50.0</errorprone.version>
@@ -338,6 +343,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.8.0</version>
+        </plugin>
+        <!-- Packs the Spark cluster manager into one jar, so that users add one class path entry. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
         <!-- Runs npm for the user interface; the JDK's own way would be an Ant task. -->
         <plugin>

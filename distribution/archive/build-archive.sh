@@ -33,7 +33,8 @@ date=@${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || t
 "$here/link-runtime.sh" "$target/runtime"
 rm -rf "$target/content"
 mkdir -p "$target/content/$name/clients"
-cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$target/content/$name/clients"
+cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
+  "$target/content/$name/clients"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/examples" "$root/docs" \
   "$built/moor.jar" "$built/lib" "$built/plugins" "$built/maven" "$target/runtime" "$target/content/$name"
 # Maven's own notes in there tell the time of the build.

@@ -52,7 +52,7 @@
     <!-- Builds the client jars, which the archive includes. -->
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-mesos-driver</artifactId>
+      <artifactId>moorage-spark</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

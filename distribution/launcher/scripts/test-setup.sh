@@ -12,6 +12,23 @@ browser    | browser_is_there | chromium           | -             | Chromium (f
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
+  [ -n "$full$pattern" ] && [ "${suite:-spark}" = spark ] || return 0
+  cat <<'TABLE'
+spark      | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
+spark      | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in /usr/lib/jvm or SPARK_JAVA_HOME (for Spark)
+TABLE
+}
+
+pip_is_there() { python3 -m pip --version >/dev/null 2>&1; }
+
+find_spark_java() {
+  local candidate java_version
+  for candidate in "${SPARK_JAVA_HOME:-}" /usr/lib/jvm/*; do
+    [ -n "$candidate" ] || continue
+    java_version_of "$candidate"
+    if [ "$java_version" = 17 ]; then export SPARK_JAVA_HOME=$candidate && return; fi
+  done
+  return 1
 }
 
 docker_answers() {

@@ -92,6 +92,7 @@ class ArchiveTest {
     @Test
     void shouldContainTheClientJars() throws Exception {
         assertThat(Path.of(moorage.moor("classpath", "mesos").output().strip())).isNotEmptyFile();
+        assertThat(Path.of(moorage.moor("classpath", "spark").output().strip())).isNotEmptyFile();
     }
 
     @Test

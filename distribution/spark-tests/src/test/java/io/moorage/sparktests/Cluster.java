@@ -1,0 +1,100 @@
+package io.moorage.sparktests;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** A master and its agents, each in its own process. */
+final class Cluster implements AutoCloseable {
+    private static final Path JAR = Path.of(System.getProperty("moorage.launcher", "../launcher/target/moor.jar"))
+            .toAbsolutePath();
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path home;
+    private final String address = "127.0.0.1:" + Child.freePort();
+    private final List<Child> processes = new ArrayList<>();
+    private Child master;
+
+    Cluster(Path home) throws Exception {
+        this.home = home;
+        startMaster();
+    }
+
+    String address() {
+        return address;
+    }
+
+    void startMaster() throws Exception {
+        master = moor("master", "master", "--http", address, "--agent-reregister-timeout", "20");
+        master.await("a ready master", () -> {
+            try {
+                return get("/moorage/v1/ready").isObject();
+            } catch (IOException notReady) {
+                return false;
+            }
+        });
+    }
+
+    void killMaster() {
+        master.close();
+    }
+
+    Child addAgent(String runtime, String resources) throws Exception {
+        int before = get("/slaves").path("slaves").size();
+        var agent = moor(
+                "agent",
+                "agent-" + processes.size(),
+                "--master=" + address,
+                "--http=127.0.0.1:0",
+                "--ip=127.0.0.1",
+                "--hostname=127.0.0.1",
+                "--runtime=" + runtime,
+                "--resources=" + resources);
+        agent.await("a registered agent", () -> get("/slaves").path("slaves").size() > before);
+        return agent;
+    }
+
+    List<JsonNode> tasks() throws IOException {
+        return get("/tasks").path("tasks").valueStream().toList();
+    }
+
+    List<JsonNode> running() throws IOException {
+        return tasks().stream()
+                .filter(task -> task.path("state").asText().equals("TASK_RUNNING"))
+                .toList();
+    }
+
+    /** Returns whether the test's Spark application is in a list of {@code /frameworks}. */
+    boolean lists(String list) throws IOException {
+        return get("/frameworks")
+                .path(list)
+                .valueStream()
+                .anyMatch(framework -> framework.path("name").asText().equals("jobs.py"));
+    }
+
+    private JsonNode get(String path) throws IOException {
+        try (var in = URI.create("http://" + address + path).toURL().openStream()) {
+            return JSON.readTree(in);
+        }
+    }
+
+    private Child moor(String subcommand, String name, String... flags) throws IOException {
+        var command = new ArrayList<>(
+                List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        Collections.addAll(command, "-jar", JAR.toString(), subcommand, "--data=" + home.resolve(name));
+        Collections.addAll(command, flags);
+        processes.add(new Child(name, home, Map.of("HOME", home.toString()), command));
+        return processes.getLast();
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(Child::close);
+    }
+}

@@ -1,0 +1,177 @@
+package io.moorage.sparktests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Both Spark versions on real processes. Starting Spark is expensive, so each application covers several features. */
+@Tag("full")
+@Tag("spark")
+class SparkTest {
+    private static final String RESOURCES = "cpus:4;mem:8192";
+
+    /** The numbers below 1,000, summed by their remainder modulo 3. */
+    private static final String SUMS = "[(0, 166833), (1, 166167), (2, 166500)]";
+
+    @TempDir
+    private Path directory;
+
+    private Cluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new Cluster(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldComputeKnownResultsAndSurviveFailures(Spark spark) throws Exception {
+        var agent = cluster.addAgent("process", RESOURCES);
+        try (var app = new Application(spark, cluster, directory)) {
+            assertThat(app.run("shuffle")).isEqualTo(SUMS);
+            assertThat(app.run("sql")).isEqualTo(SUMS);
+            assertThat(app.run("streaming")).isEqualTo("[('a', 3), ('b', 2)]");
+            var first = onlyExecutor(app);
+
+            hold(app, "master", 2);
+            cluster.killMaster();
+            release(app, "master");
+            cluster.startMaster();
+            assertThat(onlyExecutor(app).get("id")).isEqualTo(first.get("id"));
+
+            hold(app, "executor", 2);
+            agent.killDescendant("CoarseGrainedExecutorBackend");
+            release(app, "executor");
+            var second = onlyExecutor(app);
+            assertThat(second.get("id")).isNotEqualTo(first.get("id"));
+
+            hold(app, "agent", 2);
+            agent.close();
+            cluster.addAgent("process", RESOURCES);
+            release(app, "agent");
+            assertThat(cluster.running()).anyMatch(task -> !task.get("slave_id").equals(second.get("slave_id")));
+
+            app.stop();
+            assertThat(cluster.lists("completed_frameworks")).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldScaleFromZeroToThreeAndBackOnResourcesOfItsRole(Spark spark) throws Exception {
+        cluster.addAgent("process", "cpus(analytics):4;mem:8192");
+        try (var app = new Application(
+                spark,
+                cluster,
+                directory,
+                spark.roleProperty + "=analytics",
+                "spark.cores.max=4",
+                "spark.dynamicAllocation.enabled=true",
+                "spark.dynamicAllocation.maxExecutors=3",
+                "spark.dynamicAllocation.executorIdleTimeout=2s",
+                "spark.dynamicAllocation.shuffleTracking.timeout=2s")) {
+            app.process.await("a registered framework", () -> cluster.lists("frameworks"));
+            assertThat(cluster.tasks()).isEmpty();
+
+            hold(app, "scale", 4);
+            app.process.await("three executors", () -> cluster.running().size() == 3);
+            assertThat(cluster.running())
+                    .extracting(task -> task.path("role").asText())
+                    .containsOnly("analytics");
+            release(app, "scale");
+
+            app.process.await("no executors", () -> cluster.running().isEmpty());
+            app.stop();
+        }
+    }
+
+    /** The image borrows the host's programs through volumes, so that the test needs no registry. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("docker")
+    void shouldRunExecutorsInAnImage(Spark spark) throws Exception {
+        cluster.addAgent("docker", RESOURCES);
+        var image = "moorage-spark-test:" + UUID.randomUUID();
+        var content = Files.createDirectories(directory.resolve("image/tmp")).getParent();
+        Files.writeString(content.resolve("marker"), image);
+        Files.writeString(
+                content.resolve("Dockerfile"),
+                "FROM scratch\nCOPY . /\nENV JAVA_HOME=%s SPARK_HOME=%s\n".formatted(Spark.javaHome(), spark.home()));
+        var volumes = Stream.of(
+                        "/usr",
+                        "/bin",
+                        "/lib",
+                        "/lib64",
+                        "/etc",
+                        Spark.javaHome(),
+                        spark.home().toString())
+                .filter(path -> Files.exists(Path.of(path)))
+                .map(path -> path + ":" + path + ":ro")
+                .collect(Collectors.joining(","));
+        Child.run(content, "docker", "build", "--tag", image, ".");
+        try (var app = new Application(
+                spark,
+                cluster,
+                directory,
+                spark.dockerPrefix + "image=" + image,
+                spark.dockerPrefix + "volumes=" + volumes,
+                // Spark 3 does not pass this property to executors on Mesos.
+                "spark.authenticate=" + (spark == Spark.V4),
+                "spark.authenticate.secret=test")) {
+            assertThat(app.run("on_executor cat /marker")).isEqualTo("['" + image + "']");
+            app.stop();
+        } finally {
+            Child.run(
+                    content,
+                    "sh",
+                    "-c",
+                    "docker ps -aq -f ancestor=$0 | xargs -r docker rm -f; docker rmi -f $0",
+                    image);
+        }
+    }
+
+    @Test
+    void shouldFailWithTheReasonIfExecutorsCannotStart() throws Exception {
+        cluster.addAgent("process", RESOURCES);
+        try (var app = new Application(
+                Spark.V4, cluster, directory, "spark.moorage.executor.home=" + directory.resolve("missing"))) {
+            app.submit("shuffle");
+
+            app.process.expectExit(1);
+
+            assertThat(app.process.output()).contains("Cannot run executors", "moor logs --stderr");
+        }
+    }
+
+    private JsonNode onlyExecutor(Application app) throws Exception {
+        app.process.await("one executor", () -> cluster.running().size() == 1);
+        return cluster.running().getFirst();
+    }
+
+    private void hold(Application app, String gate, int partitions) throws Exception {
+        app.submit("gated_shuffle " + gate + " " + partitions);
+        app.process.await("a task at gate " + gate, () -> Files.exists(directory.resolve(gate + ".reached")));
+    }
+
+    private void release(Application app, String gate) throws Exception {
+        Files.createFile(directory.resolve(gate + ".open"));
+        assertThat(app.result()).isEqualTo(SUMS);
+    }
+}

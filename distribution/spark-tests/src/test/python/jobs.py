@@ -1,0 +1,76 @@
+"""A Spark application that runs the jobs named in the files job-1, job-2, ... and prints their results."""
+
+import itertools
+import operator
+import pathlib
+import time
+
+from pyspark import SparkContext
+from pyspark.sql import SparkSession
+
+context = SparkContext()
+directory = pathlib.Path.cwd()
+
+
+def await_file(name):
+    while not (directory / name).exists():
+        time.sleep(0.01)
+    return directory / name
+
+
+def sums_by_remainder(partitions):
+    pairs = context.range(1000, numSlices=partitions).map(lambda n: (n % 3, n))
+    return pairs.reduceByKey(operator.add)
+
+
+def shuffle():
+    return sorted(sums_by_remainder(2).collect())
+
+
+def gated_shuffle(gate, partitions):
+    """Holds the reduce stage until the test opens the gate."""
+
+    def wait(rows):
+        (directory / f"{gate}.reached").touch()
+        await_file(f"{gate}.open")
+        return rows
+
+    return sorted(sums_by_remainder(int(partitions)).mapPartitions(wait).collect())
+
+
+def query(text):
+    return sorted(tuple(row) for row in SparkSession.builder.getOrCreate().sql(text).collect())
+
+
+def sql():
+    return query("SELECT id % 3, sum(id) FROM range(1000) GROUP BY 1")
+
+
+def streaming():
+    """Counts words over two micro-batches."""
+    source = directory / "words"
+    source.mkdir()
+    (source / "1").write_text("a\nb\na\n")
+    (source / "2").write_text("b\na\n")
+    words = SparkSession.builder.getOrCreate().readStream.option("maxFilesPerTrigger", 1).text(str(source))
+    sink = words.groupBy("value").count().writeStream.format("memory").queryName("counts").outputMode("complete")
+    sink = sink.option("checkpointLocation", str(directory / "checkpoint"))
+    sink.trigger(availableNow=True).start().awaitTermination()
+    return query("SELECT * FROM counts")
+
+
+def on_executor(*command):
+    """Runs a command through the JVM API, so that the executor needs no Python."""
+    return list(context._jsc.parallelize([], 1).pipe(" ".join(command)).collect())
+
+
+def large_shuffle(rows):
+    return query(f"SELECT count(DISTINCT id % 100000) FROM range(0, {rows}, 1, 8)")
+
+
+for number in itertools.count(1):
+    job, *arguments = await_file(f"job-{number}").read_text().split()
+    if job == "stop":
+        break
+    print(f"result: {globals()[job](*arguments)}", flush=True)
+context.stop()

@@ -1,0 +1,20 @@
+package io.moorage.spark;
+
+import org.apache.mesos.Protos.Offer;
+import org.apache.mesos.Protos.TaskInfo;
+
+/** The Spark application, as its {@link ExecutorScheduler} sees it. */
+interface Application {
+    void registered(String frameworkId);
+
+    /** Returns whether Spark has excluded a host after task failures. */
+    boolean excludes(String hostname);
+
+    /** Returns an executor's task, without IDs and resources. */
+    TaskInfo.Builder task(String executorId, Offer offer);
+
+    void executorExited(String executorId, boolean failed, String reason);
+
+    /** Fails the running jobs and stops the application. */
+    void fail(String message);
+}

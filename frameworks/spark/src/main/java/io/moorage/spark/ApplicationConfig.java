@@ -1,0 +1,129 @@
+package io.moorage.spark;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.mesos.Protos.Credential;
+import org.apache.mesos.Protos.FrameworkInfo;
+import org.apache.mesos.Protos.FrameworkInfo.Capability;
+import org.apache.spark.SparkConf;
+import org.apache.spark.scheduler.cluster.SchedulerBackendUtils;
+import scala.Option;
+
+/** The Spark properties that describe the framework and the number and size of its executors. */
+final class ApplicationConfig {
+    private static final String PREFIX = "spark.moorage.";
+    private static final List<String> KEYS = List.of(
+            "role",
+            "user",
+            "principal",
+            "secretFile",
+            "connectTimeout",
+            "failoverTimeout",
+            "executor.home",
+            "docker.image",
+            "docker.volumes",
+            "docker.parameters");
+    private static final int EXECUTORS_DEFAULT = 2;
+
+    private final SparkConf conf;
+
+    ApplicationConfig(SparkConf conf) {
+        this.conf = conf;
+        for (var property : conf.getAllWithPrefix(PREFIX)) {
+            if (!KEYS.contains(property._1())) {
+                throw new IllegalArgumentException("Unknown property '%s%s'. The names under this prefix are %s."
+                        .formatted(PREFIX, property._1(), KEYS));
+            }
+        }
+        if (conf.getAllWithPrefix("spark.executor.resource.").length > 0) {
+            throw new IllegalArgumentException(
+                    "Cannot use 'spark.executor.resource.*': executors can request only CPUs and memory.");
+        }
+    }
+
+    Optional<String> get(String key) {
+        return Optional.of(conf.get(key, "")).filter(value -> !value.isBlank());
+    }
+
+    FrameworkInfo framework(Option<String> webUi) {
+        var framework = FrameworkInfo.newBuilder()
+                .setName(conf.get("spark.app.name"))
+                .setUser(get("spark.moorage.user").orElse(""))
+                .addRoles(get("spark.moorage.role").orElse("*"))
+                .setCheckpoint(true)
+                .setFailoverTimeout((double) conf.getTimeAsSeconds("spark.moorage.failoverTimeout", "10m"))
+                .addCapabilities(Capability.newBuilder().setType(Capability.Type.MULTI_ROLE))
+                .addCapabilities(Capability.newBuilder().setType(Capability.Type.RESERVATION_REFINEMENT));
+        get("spark.moorage.principal").ifPresent(framework::setPrincipal);
+        if (webUi.isDefined()) {
+            framework.setWebuiUrl(webUi.get());
+        }
+        return framework.build();
+    }
+
+    /** The secret comes from a file because Spark sends all properties to the executors. */
+    Optional<Credential> credential() {
+        return get("spark.moorage.secretFile").map(file -> {
+            var principal = get("spark.moorage.principal")
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "Cannot use 'spark.moorage.secretFile' without 'spark.moorage.principal'."));
+            try {
+                return Credential.newBuilder()
+                        .setPrincipal(principal)
+                        .setSecret(Files.readString(Path.of(file)).strip())
+                        .build();
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot read 'spark.moorage.secretFile': " + e, e);
+            }
+        });
+    }
+
+    long connectSeconds() {
+        return conf.getTimeAsSeconds("spark.moorage.connectTimeout", "60s");
+    }
+
+    Optional<Integer> failuresMax() {
+        return get("spark.executor.maxNumFailures").map(Integer::valueOf);
+    }
+
+    int initialExecutors() {
+        int byDefault = conf.contains("spark.cores.max") ? executorsMax() : EXECUTORS_DEFAULT;
+        return Math.min(executorsMax(), SchedulerBackendUtils.getInitialTargetExecutorNumber(conf, byDefault));
+    }
+
+    int executorsMax() {
+        return conf.getInt("spark.cores.max", Integer.MAX_VALUE) / cores();
+    }
+
+    int cores() {
+        return conf.getInt("spark.executor.cores", 1);
+    }
+
+    long heapMib() {
+        return mib("spark.executor.memory", 1024);
+    }
+
+    /** Returns CPUs and MiB of memory, which is the sum that Spark also requests on YARN and Kubernetes. */
+    Map<String, Long> executorResources() {
+        long proportional = (long) (heapMib() * conf.getDouble("spark.executor.memoryOverheadFactor", 0.1));
+        long overhead = mib(
+                "spark.executor.memoryOverhead", Math.max(proportional, mib("spark.executor.minMemoryOverhead", 384)));
+        long offHeap = conf.getBoolean("spark.memory.offHeap.enabled", false)
+                ? conf.getSizeAsBytes("spark.memory.offHeap.size", 0) >> 20
+                : 0;
+        return Map.of(
+                "cpus",
+                (long) cores(),
+                "mem",
+                heapMib() + overhead + offHeap + mib("spark.executor.pyspark.memory", 0));
+    }
+
+    private long mib(String key, long byDefault) {
+        return conf.getSizeAsMb(key, byDefault + "m");
+    }
+}

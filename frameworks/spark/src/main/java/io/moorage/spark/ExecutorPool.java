@@ -1,0 +1,100 @@
+package io.moorage.spark;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.mesos.Protos.SlaveID;
+
+/** The wanted and the launched executors of an application, with their recent failures. Not thread-safe. */
+final class ExecutorPool {
+    private static final int BACKOFF_DOUBLINGS_MAX = 6;
+
+    enum Phase {
+        STARTING,
+        CONNECTED,
+        KILLING
+    }
+
+    record Member(String id, SlaveID agent, Phase phase) {}
+
+    private record Backoff(int doublings, Instant until) {}
+
+    private final Optional<Integer> failuresMax;
+    private final InstantSource clock;
+    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Map<SlaveID, Backoff> backoffs = new HashMap<>();
+    private int target;
+    private int nextId;
+    private int failures;
+
+    ExecutorPool(Optional<Integer> failuresMax, InstantSource clock) {
+        this.failuresMax = failuresMax;
+        this.clock = clock;
+    }
+
+    void resize(int executors) {
+        target = executors;
+    }
+
+    /** Returns the number of executors to launch; negative if there are too many. */
+    int missing() {
+        return target - members.size() + in(Phase.KILLING).size();
+    }
+
+    List<Member> in(Phase... phases) {
+        var wanted = List.of(phases);
+        return members.values().stream()
+                .filter(member -> wanted.contains(member.phase()))
+                .toList();
+    }
+
+    boolean contains(String id) {
+        return members.containsKey(id);
+    }
+
+    String add(SlaveID agent) {
+        var id = Integer.toString(nextId++);
+        members.put(id, new Member(id, agent, Phase.STARTING));
+        return id;
+    }
+
+    /** Changes an executor's phase, and returns false if it is gone or already being killed. */
+    boolean advance(String id, Phase phase) {
+        var member = members.get(id);
+        if (member == null || member.phase() == Phase.KILLING) {
+            return false;
+        }
+        members.put(id, new Member(id, member.agent(), phase));
+        return true;
+    }
+
+    /** Removes an executor, and returns false if it was already gone. */
+    boolean remove(String id, boolean failed) {
+        var member = members.remove(id);
+        if (member != null && failed) {
+            failures++;
+            var last = backoffs.get(member.agent());
+            int doublings = last == null ? 0 : Math.min(last.doublings() + 1, BACKOFF_DOUBLINGS_MAX);
+            backoffs.put(member.agent(), new Backoff(doublings, clock.instant().plusSeconds(1L << doublings)));
+        }
+        return member != null;
+    }
+
+    boolean isBackingOff(SlaveID agent) {
+        var backoff = backoffs.get(agent);
+        return backoff != null && clock.instant().isBefore(backoff.until());
+    }
+
+    void resetFailures() {
+        failures = 0;
+    }
+
+    boolean hasFailedTooOften() {
+        return failures >= failuresMax.orElse(Math.max(3, 2 * target))
+                && in(Phase.CONNECTED).isEmpty();
+    }
+}

@@ -1,0 +1,222 @@
+package io.moorage.spark;
+
+import io.moorage.spark.ExecutorPool.Member;
+import io.moorage.spark.ExecutorPool.Phase;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.mesos.Protos.ExecutorID;
+import org.apache.mesos.Protos.FrameworkID;
+import org.apache.mesos.Protos.MasterInfo;
+import org.apache.mesos.Protos.Offer;
+import org.apache.mesos.Protos.OfferID;
+import org.apache.mesos.Protos.SlaveID;
+import org.apache.mesos.Protos.TaskID;
+import org.apache.mesos.Protos.TaskInfo;
+import org.apache.mesos.Protos.TaskState;
+import org.apache.mesos.Protos.TaskStatus;
+import org.apache.mesos.Scheduler;
+import org.apache.mesos.SchedulerDriver;
+
+/**
+ * The Mesos scheduler that keeps an application's executors at their target number.
+ *
+ * <p>Spark calls in while it holds its own locks, so exits and failures are reported outside this object's monitor.
+ */
+final class ExecutorScheduler implements Scheduler {
+    private static final Set<TaskState> ACTIVE =
+            Set.of(TaskState.TASK_STAGING, TaskState.TASK_STARTING, TaskState.TASK_RUNNING, TaskState.TASK_KILLING);
+
+    private record Placement(Offer offer, OfferedResources unused, List<TaskInfo> tasks) {}
+
+    private final ExecutorPool pool;
+    private final Map<String, Long> executorResources;
+    private final Application application;
+    private String frameworkId = "";
+    private boolean suppressed;
+
+    ExecutorScheduler(ExecutorPool pool, Map<String, Long> executorResources, Application application) {
+        this.pool = pool;
+        this.executorResources = executorResources;
+        this.application = application;
+    }
+
+    /** Sets the target. Spark itself chooses the executors to kill when it is lowered. */
+    synchronized void resize(SchedulerDriver driver, int executors) {
+        pool.resize(executors);
+        updateDemand(driver);
+    }
+
+    synchronized void connected(String executorId) {
+        pool.advance(executorId, Phase.CONNECTED);
+    }
+
+    synchronized void madeProgress() {
+        pool.resetFailures();
+    }
+
+    synchronized void kill(SchedulerDriver driver, String executorId) {
+        if (pool.advance(executorId, Phase.KILLING)) {
+            driver.killTask(taskId(executorId));
+            updateDemand(driver);
+        }
+    }
+
+    /** Stops launching, and kills the executors that Spark cannot reach yet. */
+    synchronized void shutDown(SchedulerDriver driver) {
+        resize(driver, 0);
+        pool.in(Phase.STARTING).forEach(member -> kill(driver, member.id()));
+    }
+
+    synchronized void awaitExits(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!pool.in(Phase.CONNECTED).isEmpty() && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+    }
+
+    /** Recovers from launches and kills that a failing master dropped. */
+    synchronized void reconcileUnsettled(SchedulerDriver driver) {
+        reconcile(driver, pool.in(Phase.STARTING));
+        pool.in(Phase.KILLING).forEach(member -> driver.killTask(taskId(member.id())));
+    }
+
+    @Override
+    public synchronized void registered(SchedulerDriver driver, FrameworkID id, MasterInfo master) {
+        frameworkId = id.getValue();
+        updateDemand(driver);
+        application.registered(frameworkId);
+    }
+
+    @Override
+    public synchronized void reregistered(SchedulerDriver driver, MasterInfo master) {
+        reconcile(driver, pool.in(Phase.values()));
+    }
+
+    @Override
+    public synchronized void resourceOffers(SchedulerDriver driver, List<Offer> offers) {
+        var placements = offers.stream()
+                .map(offer -> new Placement(offer, new OfferedResources(offer), new ArrayList<>()))
+                .toList();
+        // Taking turns spreads the executors over the agents.
+        var turns = new ArrayDeque<>(placements);
+        while (!turns.isEmpty() && pool.missing() > 0) {
+            var placement = turns.remove();
+            if (place(placement)) {
+                turns.add(placement);
+            }
+        }
+        updateDemand(driver);
+        for (var placement : placements) {
+            if (placement.tasks().isEmpty()) {
+                driver.declineOffer(placement.offer().getId());
+            } else {
+                driver.launchTasks(List.of(placement.offer().getId()), placement.tasks());
+            }
+        }
+    }
+
+    @Override
+    public void statusUpdate(SchedulerDriver driver, TaskStatus status) {
+        var taskId = status.getTaskId().getValue();
+        var executorId = taskId.substring(taskId.lastIndexOf('.') + 1);
+        boolean failed = status.getState() == TaskState.TASK_FAILED || status.getState() == TaskState.TASK_ERROR;
+        boolean giveUp;
+        synchronized (this) {
+            if (ACTIVE.contains(status.getState())) {
+                // A lost executor has been replaced by the time its agent returns.
+                if (!pool.contains(executorId)) {
+                    driver.killTask(status.getTaskId());
+                }
+                return;
+            }
+            if (!pool.remove(executorId, failed)) {
+                return;
+            }
+            giveUp = failed && pool.hasFailedTooOften();
+            updateDemand(driver);
+            notifyAll();
+        }
+        var reason = "%s: %s (see 'moor logs --stderr %s')".formatted(status.getState(), status.getMessage(), taskId);
+        application.executorExited(executorId, failed, reason);
+        if (giveUp) {
+            application.fail("Cannot run executors: too many failed. The last one reported " + reason);
+        }
+    }
+
+    @Override
+    public void error(SchedulerDriver driver, String message) {
+        application.fail(message);
+    }
+
+    /** Executors keep working while the driver reconnects. */
+    @Override
+    public void disconnected(SchedulerDriver driver) {}
+
+    /** No offers are held. */
+    @Override
+    public void offerRescinded(SchedulerDriver driver, OfferID offer) {}
+
+    /** Each of the agent's tasks gets its own status update. */
+    @Override
+    public void slaveLost(SchedulerDriver driver, SlaveID agent) {}
+
+    @Override
+    public void executorLost(SchedulerDriver driver, ExecutorID executor, SlaveID agent, int status) {}
+
+    @Override
+    public void frameworkMessage(SchedulerDriver driver, ExecutorID executor, SlaveID agent, byte[] data) {}
+
+    private boolean place(Placement placement) {
+        var offer = placement.offer();
+        if (pool.isBackingOff(offer.getSlaveId())
+                || application.excludes(offer.getHostname())
+                || !placement.unused().covers(executorResources)) {
+            return false;
+        }
+        var id = pool.add(offer.getSlaveId());
+        var task = application
+                .task(id, offer)
+                .setTaskId(taskId(id))
+                .setSlaveId(offer.getSlaveId())
+                .addAllResources(placement.unused().take(executorResources));
+        placement.tasks().add(task.build());
+        return true;
+    }
+
+    private void updateDemand(SchedulerDriver driver) {
+        boolean satisfied = pool.missing() <= 0;
+        if (frameworkId.isEmpty() || satisfied == suppressed) {
+            return;
+        }
+        suppressed = satisfied;
+        if (satisfied) {
+            driver.suppressOffers();
+        } else {
+            driver.reviveOffers();
+        }
+    }
+
+    private void reconcile(SchedulerDriver driver, List<Member> members) {
+        if (!members.isEmpty()) {
+            driver.reconcileTasks(members.stream()
+                    .map(member -> TaskStatus.newBuilder()
+                            .setTaskId(taskId(member.id()))
+                            .setSlaveId(member.agent())
+                            .setState(TaskState.TASK_STAGING)
+                            .build())
+                    .toList());
+        }
+    }
+
+    /** The framework ID makes task IDs unique in the cluster, so that {@code moor logs} finds them. */
+    private TaskID taskId(String executorId) {
+        return TaskID.newBuilder()
+                .setValue("spark." + frameworkId + "." + executorId)
+                .build();
+    }
+}

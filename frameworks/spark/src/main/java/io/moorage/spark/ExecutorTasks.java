@@ -1,0 +1,111 @@
+package io.moorage.spark;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.mesos.Protos.CommandInfo;
+import org.apache.mesos.Protos.ContainerInfo;
+import org.apache.mesos.Protos.Environment;
+import org.apache.mesos.Protos.Offer;
+import org.apache.mesos.Protos.TaskInfo;
+import org.apache.spark.SparkConf;
+import org.apache.spark.SparkContext;
+import org.apache.spark.rpc.RpcEndpointAddress;
+import org.apache.spark.scheduler.cluster.CoarseGrainedSchedulerBackend;
+import org.apache.spark.util.Utils;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** The command, environment and container of an application's executors. */
+final class ExecutorTasks {
+    /** Resolves the paths that only the agent or image knows. Skipping bin/spark-class saves starting a second JVM. */
+    private static final String SCRIPT = """
+            export SPARK_HOME="${SPARK_HOME:-/opt/spark}" SPARK_LOCAL_DIRS="${SPARK_LOCAL_DIRS:-$MESOS_SANDBOX}"
+            if [ ! -d "$SPARK_HOME/jars" ]; then
+              echo "Cannot find Spark in '$SPARK_HOME'. Install it there or set spark.moorage.executor.home." >&2
+              exit 1
+            fi
+            java=$JAVA_HOME/bin/java
+            [ -x "$java" ] || java=java
+            path=${SPARK_EXECUTOR_CLASSPATH:+$SPARK_EXECUTOR_CLASSPATH:}$SPARK_HOME/conf:$SPARK_HOME/jars/*
+            path=$path${HADOOP_CONF_DIR:+:$HADOOP_CONF_DIR}${SPARK_DIST_CLASSPATH:+:$SPARK_DIST_CLASSPATH}
+            exec "$java" -cp "$path"\s""";
+
+    private final SparkContext context;
+    private final ApplicationConfig config;
+    private final Optional<ContainerInfo> container;
+
+    ExecutorTasks(SparkContext context, ApplicationConfig config) {
+        this.context = context;
+        this.config = config;
+        container = config.get("spark.moorage.docker.image")
+                .map(image -> DockerContainers.parse(
+                        image,
+                        config.get("spark.moorage.docker.volumes").orElse(""),
+                        config.get("spark.moorage.docker.parameters").orElse("")));
+    }
+
+    TaskInfo.Builder task(String executorId, Offer offer) {
+        var arguments = arguments(executorId, offer).stream()
+                .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+        var command = CommandInfo.newBuilder().setValue(SCRIPT + arguments);
+        environment()
+                .forEach((name, value) -> command.getEnvironmentBuilder()
+                        .addVariables(
+                                Environment.Variable.newBuilder().setName(name).setValue(value)));
+        var task = TaskInfo.newBuilder()
+                .setName(context.appName() + " " + executorId)
+                .setCommand(command);
+        container.ifPresent(task::setContainer);
+        return task;
+    }
+
+    private List<String> arguments(String executorId, Offer offer) {
+        var conf = context.conf();
+        var appId = offer.getFrameworkId().getValue();
+        var arguments = new ArrayList<>(List.of("-Xmx" + config.heapMib() + "m"));
+        // Spark has already merged its module options and spark.executor.defaultJavaOptions into this property.
+        var options = Utils.substituteAppNExecIds(conf.get("spark.executor.extraJavaOptions", ""), appId, executorId);
+        arguments.addAll(CollectionConverters.asJava(Utils.splitCommandString(options)));
+        // Utils.sparkJavaOpts does this too, but its signature differs between Spark 4 releases.
+        for (var property : conf.getAll()) {
+            if (SparkConf.isExecutorStartupConf(property._1())) {
+                arguments.add("-D" + property._1() + "=" + property._2());
+            }
+        }
+        var driver = new RpcEndpointAddress(
+                conf.get("spark.driver.host"),
+                conf.getInt("spark.driver.port", 0),
+                CoarseGrainedSchedulerBackend.ENDPOINT_NAME());
+        arguments.add("org.apache.spark.executor.CoarseGrainedExecutorBackend");
+        arguments.addAll(List.of("--driver-url", driver.toString(), "--app-id", appId, "--executor-id", executorId));
+        arguments.addAll(List.of("--hostname", offer.getHostname(), "--cores", Integer.toString(config.cores())));
+        return arguments;
+    }
+
+    private Map<String, String> environment() {
+        var environment = new TreeMap<String, String>();
+        if (container.isEmpty()) {
+            // The agent's own runtime may be too new for Spark, or lack modules that it needs.
+            environment.put("JAVA_HOME", System.getProperty("java.home"));
+            if (context.getSparkHome().isDefined()) {
+                environment.put("SPARK_HOME", context.getSparkHome().get());
+            }
+        }
+        config.get("spark.moorage.executor.home").ifPresent(home -> environment.put("SPARK_HOME", home));
+        config.get("spark.local.dir").ifPresent(paths -> environment.put("SPARK_LOCAL_DIRS", paths));
+        config.get("spark.executor.extraClassPath")
+                .ifPresent(path -> environment.put("SPARK_EXECUTOR_CLASSPATH", path));
+        config.get("spark.executor.extraLibraryPath").ifPresent(path -> environment.put("LD_LIBRARY_PATH", path));
+        var security = context.env().securityManager();
+        if (security.isAuthenticationEnabled()) {
+            environment.put("_SPARK_AUTH_SECRET", security.getSecretKey());
+        }
+        environment.putAll(CollectionConverters.asJava(security.getEnvironmentForSslRpcPasswords()));
+        environment.putAll(CollectionConverters.asJava(context.executorEnvs()));
+        return environment;
+    }
+}

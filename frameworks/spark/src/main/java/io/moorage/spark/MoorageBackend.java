@@ -1,0 +1,207 @@
+package io.moorage.spark;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.mesos.MesosSchedulerDriver;
+import org.apache.mesos.Protos.Offer;
+import org.apache.mesos.Protos.Status;
+import org.apache.mesos.Protos.TaskInfo;
+import org.apache.mesos.SchedulerDriver;
+import org.apache.spark.SparkContext;
+import org.apache.spark.resource.ResourceProfile;
+import org.apache.spark.scheduler.ExecutorExited;
+import org.apache.spark.scheduler.SparkListener;
+import org.apache.spark.scheduler.SparkListenerExecutorAdded;
+import org.apache.spark.scheduler.SparkListenerExecutorRemoved;
+import org.apache.spark.scheduler.SparkListenerTaskEnd;
+import org.apache.spark.scheduler.TaskSchedulerImpl;
+import org.apache.spark.scheduler.cluster.CoarseGrainedSchedulerBackend;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.collection.immutable.Map;
+import scala.collection.immutable.Seq;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** The adapter between Spark's scheduler and an {@link ExecutorScheduler}. */
+final class MoorageBackend extends CoarseGrainedSchedulerBackend {
+    private static final Logger LOG = LoggerFactory.getLogger(MoorageBackend.class);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+    private static final long RECONCILE_SECONDS = 15;
+
+    private final TaskSchedulerImpl tasks;
+    private final SparkContext context;
+    private final String masters;
+    private final ApplicationConfig config;
+    private final Application application;
+    private final ExecutorScheduler executors;
+    private final SchedulerDriver driver;
+    private final CompletableFuture<String> frameworkId = new CompletableFuture<>();
+    private volatile boolean stopped;
+
+    MoorageBackend(TaskSchedulerImpl tasks, SparkContext context, String masters) {
+        super(tasks, context.env().rpcEnv());
+        this.tasks = tasks;
+        this.context = context;
+        this.masters = masters;
+        config = new ApplicationConfig(context.conf());
+        application = new SparkApplication();
+        var pool = new ExecutorPool(config.failuresMax(), InstantSource.system());
+        executors = new ExecutorScheduler(pool, config.executorResources(), application);
+        var framework = config.framework(context.uiWebUrl());
+        driver = config.credential()
+                .map(credential -> new MesosSchedulerDriver(executors, framework, masters, credential))
+                .orElseGet(() -> new MesosSchedulerDriver(executors, framework, masters));
+    }
+
+    @Override
+    public void start() {
+        super.start();
+        context.listenerBus().addToManagementQueue(new ExecutorListener());
+        executors.resize(driver, config.initialExecutors());
+        driver.start();
+        try {
+            LOG.info(
+                    "Registered as framework '{}'. Each executor needs {}.",
+                    frameworkId.get(config.connectSeconds(), TimeUnit.SECONDS),
+                    config.executorResources());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException(
+                    "Cannot register with master '%s' within %d s. Check the address and the warnings above."
+                            .formatted(masters, config.connectSeconds()),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while registering with the master.", e);
+        }
+        reconcilePeriodically();
+        var watcher = new Thread(this::failOnAbort, "moorage-driver-watcher");
+        watcher.setDaemon(true);
+        watcher.start();
+    }
+
+    @Override
+    public void stop() {
+        stopped = true;
+        try {
+            executors.shutDown(driver);
+            super.stop();
+            // Executors that exit before the teardown delete their files and are recorded as finished.
+            executors.awaitExits(EXIT_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            driver.stop();
+        }
+    }
+
+    @Override
+    public String applicationId() {
+        return frameworkId.join();
+    }
+
+    @Override
+    public boolean sufficientResourcesRegistered() {
+        return totalRegisteredExecutors().get() >= config.initialExecutors() * minRegisteredRatio();
+    }
+
+    /** Spark permits only the default resource profile on external cluster managers. */
+    @Override
+    public Future<Object> doRequestTotalExecutors(Map<ResourceProfile, Object> totals) {
+        int total = CollectionConverters.asJava(totals).values().stream()
+                .mapToInt(Integer.class::cast)
+                .sum();
+        executors.resize(driver, stopped ? 0 : Math.min(total, config.executorsMax()));
+        return Future.successful(true);
+    }
+
+    @Override
+    public Future<Object> doKillExecutors(Seq<String> ids) {
+        CollectionConverters.asJava(ids).forEach(id -> executors.kill(driver, id));
+        return Future.successful(true);
+    }
+
+    /** An exception in a callback aborts the driver without calling {@code error}. */
+    private void failOnAbort() {
+        if (driver.join() == Status.DRIVER_ABORTED) {
+            application.fail("Cannot manage executors: the scheduler driver aborted. See the error above.");
+        }
+    }
+
+    private void reconcilePeriodically() {
+        if (!stopped) {
+            executors.reconcileUnsettled(driver);
+            CompletableFuture.delayedExecutor(RECONCILE_SECONDS, TimeUnit.SECONDS)
+                    .execute(this::reconcilePeriodically);
+        }
+    }
+
+    private final class SparkApplication implements Application {
+        private final ExecutorTasks launches = new ExecutorTasks(context, config);
+
+        @Override
+        public void registered(String id) {
+            frameworkId.complete(id);
+        }
+
+        @Override
+        public boolean excludes(String hostname) {
+            return tasks.excludedNodes().contains(hostname);
+        }
+
+        @Override
+        public TaskInfo.Builder task(String executorId, Offer offer) {
+            LOG.info("Launching executor {} on '{}'.", executorId, offer.getHostname());
+            return launches.task(executorId, offer);
+        }
+
+        @Override
+        public void executorExited(String executorId, boolean failed, String reason) {
+            if (!stopped) {
+                if (failed) {
+                    LOG.warn("Executor {} failed. {}", executorId, reason);
+                }
+                removeExecutor(executorId, new ExecutorExited(-1, failed, reason));
+            }
+        }
+
+        @Override
+        public void fail(String message) {
+            if (!frameworkId.completeExceptionally(new IOException(message)) && !stopped) {
+                LOG.error(message);
+                try {
+                    tasks.error(message);
+                } finally {
+                    context.stopInNewThread();
+                }
+            }
+        }
+    }
+
+    private final class ExecutorListener extends SparkListener {
+        @Override
+        public void onExecutorAdded(SparkListenerExecutorAdded event) {
+            executors.connected(event.executorId());
+        }
+
+        /** Spark often notices a dead host before the master does, so the replacement can start early. */
+        @Override
+        public void onExecutorRemoved(SparkListenerExecutorRemoved event) {
+            executors.kill(driver, event.executorId());
+        }
+
+        @Override
+        public void onTaskEnd(SparkListenerTaskEnd event) {
+            if (event.taskInfo().successful()) {
+                executors.madeProgress();
+            }
+        }
+    }
+}
