@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
             "",
             "Run 'moor help COMMAND' for details. The master address comes from --master, MOOR_MASTER "
                     + "or the last 'moor up'.",
+            "'moor classpath mesos|spark' prints the jar that connects a libmesos framework or Spark.",
             "Exit codes: 0 success, 1 failed or rejected, 2 invalid usage, 3 master unreachable."
         })
 public final class Moor {
