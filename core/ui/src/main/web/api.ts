@@ -3,12 +3,20 @@ import { request } from './identity';
 
 export type Values = Record<string, number | string>;
 
+export interface Executor {
+  id: string;
+  frameworkId: string;
+  name: string;
+  resources: Values;
+}
+
 export interface Task {
   id: string;
   frameworkId: string;
   name: string;
   state: string;
   killing: boolean;
+  executorId?: string;
   resources: Values;
   labels: Record<string, string>;
   message?: string;
@@ -36,6 +44,7 @@ export interface Agent {
   attributes?: Values;
   runtimes?: { name: string; available: boolean; warning: string }[];
   tasks?: Task[];
+  executors?: Executor[];
 }
 
 export interface Framework {

@@ -18,6 +18,7 @@ const stateWord = (task: Task): string => (task.killing ? 'TASK_KILLING' : task.
 export function TasksPage({ view }: { view: View }) {
   const now = useNow();
   const tasks = tasksOf(view.state);
+  const executors = (view.state?.agents ?? []).flatMap((agent) => (agent.executors ?? []).map((executor) => ({ agent, executor })));
   const names = new Map(view.state?.frameworks.map((framework) => [framework.id, framework.name]));
   return (
     <>
@@ -49,6 +50,25 @@ export function TasksPage({ view }: { view: View }) {
         </p>
       )}
       {tasks.length === 0 && <p class="empty">No tasks are running.</p>}
+      {executors.length > 0 && (
+        <>
+          <h2>Executors</h2>
+          <Table title="Executors" head={['Executor', 'Framework', 'Host', 'CPUs', 'Memory']}>
+            {executors.slice(0, ROWS_MAX).map(({ agent, executor }) => (
+              <tr key={agent.id + executor.frameworkId + executor.id}>
+                <th scope="row">
+                  {executor.id}
+                  <small>{executor.name}</small>
+                </th>
+                <td>{names.get(executor.frameworkId) ?? executor.frameworkId}</td>
+                <td>{agent.hostname}</td>
+                <td class="number">{print('cpus', Number(executor.resources.cpus ?? 0))}</td>
+                <td class="number">{print('mem', Number(executor.resources.mem ?? 0))}</td>
+              </tr>
+            ))}
+          </Table>
+        </>
+      )}
     </>
   );
 }
@@ -62,6 +82,7 @@ export function TaskPage({ view, frameworkId, taskId }: { view: View; frameworkI
         <>
           <p>
             <Badge word={taskWord(stateWord(found.task))} tone={taskTone(stateWord(found.task))} /> on {found.agent.hostname}{' '}
+            {found.task.executorId && `in executor ${found.task.executorId} `}
             {found.task.message && <span class="dim">{found.task.message}</span>}
           </p>
           <ul class="plain">

@@ -27,13 +27,45 @@ public record Offer(
         Optional<Unavailability> unavailability,
 
         @Compatible("Without it, a scheduler assumes that the agent has every runtime.")
-        List<String> missingRuntimes) {
+        List<String> missingRuntimes,
+
+        @Compatible("Empty unless the scheduler launches executors.")
+        List<ExecutorId> executorIds) {
     public Offer {
         missingRuntimes = missingRuntimes == null ? List.of() : List.copyOf(missingRuntimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // A master that knows of none leaves these out, and a codec then gives null.
         domain = domain == null ? Optional.empty() : domain;
         unavailability = unavailability == null ? Optional.empty() : unavailability;
+        executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
+    }
+
+    /** Creates an offer of an agent that runs no executor of the framework. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability,
+            List<String> missingRuntimes) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                List.of());
     }
 
     /** Creates an offer of an agent that has every runtime. */

@@ -1,9 +1,14 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
+import io.moorage.api.format.Requires;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The description of a task that a framework launches on an agent.
@@ -26,7 +31,15 @@ public record TaskInfo(
         Optional<DiscoveryInfo> discovery,
         Optional<Duration> maxCompletionTime,
         Optional<CheckInfo> check,
-        TaskLimits limits) {
+        TaskLimits limits,
+        @Requires("executors") Optional<ExecutorInfo> executor,
+        @Compatible("Only a custom executor reads it.") Blob data,
+        @Requires("health-checks") List<HealthCheck> additionalHealthChecks,
+
+        @Compatible("The master rejects every task that has one.")
+        SortedMap<String, SecretReference> secrets) {
+    private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
+
     public TaskInfo {
         labels = Texts.copyOf(labels);
         // What was written before tasks said these leaves them out, and a codec then gives null.
@@ -34,6 +47,47 @@ public record TaskInfo(
         maxCompletionTime = maxCompletionTime == null ? Optional.empty() : maxCompletionTime;
         check = check == null ? Optional.empty() : check;
         limits = limits == null ? TaskLimits.NONE : limits;
+        executor = executor == null ? Optional.empty() : executor;
+        data = data == null ? Blob.EMPTY : data;
+        additionalHealthChecks = additionalHealthChecks == null ? List.of() : List.copyOf(additionalHealthChecks);
+        secrets = secrets == null || secrets.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+    }
+
+    /** Creates a command task with at most one health check. Use {@link #toBuilder} for copies. */
+    public TaskInfo(
+            TaskId taskId,
+            String name,
+            AgentId agentId,
+            Resources resources,
+            CommandInfo command,
+            Optional<ContainerInfo> container,
+            Optional<HealthCheck> healthCheck,
+            Optional<Duration> killGracePeriod,
+            SortedMap<String, String> labels,
+            Optional<DiscoveryInfo> discovery,
+            Optional<Duration> maxCompletionTime,
+            Optional<CheckInfo> check,
+            TaskLimits limits) {
+        this(
+                taskId,
+                name,
+                agentId,
+                resources,
+                command,
+                container,
+                healthCheck,
+                killGracePeriod,
+                labels,
+                discovery,
+                maxCompletionTime,
+                check,
+                limits,
+                Optional.empty(),
+                Blob.EMPTY,
+                List.of(),
+                Collections.emptySortedMap());
     }
 
     /** Creates a task with no maximum completion time, check or limits. */
@@ -90,38 +144,38 @@ public record TaskInfo(
 
     /** Returns a copy with the given resources. */
     public TaskInfo with(Resources others) {
-        return with(others, maxCompletionTime, check, limits);
+        return toBuilder().resources(others).build();
     }
 
     /** Returns a copy with the given maximum completion time and check. */
     public TaskInfo with(Optional<Duration> otherMaxCompletionTime, Optional<CheckInfo> otherCheck) {
-        return with(resources, otherMaxCompletionTime, otherCheck, limits);
+        return toBuilder()
+                .maxCompletionTime(otherMaxCompletionTime)
+                .check(otherCheck)
+                .build();
     }
 
     /** Returns a copy with the given limits. */
     public TaskInfo with(TaskLimits others) {
-        return with(resources, maxCompletionTime, check, others);
+        return toBuilder().limits(others).build();
     }
 
-    private TaskInfo with(
-            Resources otherResources,
-            Optional<Duration> otherMaxCompletionTime,
-            Optional<CheckInfo> otherCheck,
-            TaskLimits otherLimits) {
-        return new TaskInfo(
-                taskId,
-                name,
-                agentId,
-                otherResources,
-                command,
-                container,
-                healthCheck,
-                killGracePeriod,
-                labels,
-                discovery,
-                otherMaxCompletionTime,
-                otherCheck,
-                otherLimits);
+    /** Returns a builder of a task that still needs resources and a command, container or executor. */
+    public static TaskInfoBuilder builder(TaskId taskId, AgentId agentId) {
+        return process(taskId, "", agentId, Resources.NONE, NO_COMMAND).toBuilder();
+    }
+
+    /** Returns a builder that starts with every field of this task. */
+    public TaskInfoBuilder toBuilder() {
+        return new TaskInfoBuilder(this);
+    }
+
+    /** Returns {@link #healthCheck} followed by {@link #additionalHealthChecks}. */
+    public List<HealthCheck> healthChecks() {
+        return healthCheck.isEmpty()
+                ? additionalHealthChecks
+                : Stream.concat(healthCheck.stream(), additionalHealthChecks.stream())
+                        .toList();
     }
 
     /** Returns a plain process task with the agent's default grace period and no health check or labels. */

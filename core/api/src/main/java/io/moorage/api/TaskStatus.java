@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Requires;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,11 +27,43 @@ public record TaskStatus(
         Optional<Boolean> healthy,
         Optional<ExitStatus> exit,
         Optional<ContainerStatus> container,
-        Optional<CheckStatus> check) {
+        Optional<CheckStatus> check,
+        @Requires("executors") Optional<ExecutorReport> executor) {
     public TaskStatus {
         // What was written before statuses told of containers and checks leaves them out, and a codec then gives null.
         container = container == null ? Optional.empty() : container;
         check = check == null ? Optional.empty() : check;
+        executor = executor == null ? Optional.empty() : executor;
+    }
+
+    /** Creates the status of a command task. */
+    public TaskStatus(
+            TaskId taskId,
+            TaskState state,
+            StatusSource source,
+            Optional<StatusReason> reason,
+            String message,
+            Optional<AgentId> agentId,
+            Instant timestamp,
+            Optional<StatusUuid> uuid,
+            Optional<Boolean> healthy,
+            Optional<ExitStatus> exit,
+            Optional<ContainerStatus> container,
+            Optional<CheckStatus> check) {
+        this(
+                taskId,
+                state,
+                source,
+                reason,
+                message,
+                agentId,
+                timestamp,
+                uuid,
+                healthy,
+                exit,
+                container,
+                check,
+                Optional.empty());
     }
 
     /** Creates an update without a container status or check status. */
@@ -74,7 +107,15 @@ public record TaskStatus(
                 healthy,
                 exit,
                 container,
-                check);
+                check,
+                executor);
+    }
+
+    /** Returns this status with another report of its custom executor. */
+    public TaskStatus withExecutor(Optional<ExecutorReport> report) {
+        return new TaskStatus(
+                taskId, state, source, reason, message, agentId, timestamp, uuid, healthy, exit, container, check,
+                report);
     }
 
     /** Returns whether an agent drain terminated the task or prevented its launch. This is not a task failure. */
@@ -90,5 +131,10 @@ public record TaskStatus(
     /** Returns whether the task was drained or preempted, which neither the task nor its framework caused. */
     public boolean disrupted() {
         return drained() || preempted();
+    }
+
+    /** Returns this status without the executor's data and labels, which are too large to keep in a history. */
+    public TaskStatus withoutPayload() {
+        return executor.isEmpty() ? this : withExecutor(executor.map(report -> ExecutorReport.of(report.executorId())));
     }
 }

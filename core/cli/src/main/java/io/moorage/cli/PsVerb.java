@@ -88,13 +88,14 @@ final class PsVerb extends AskingVerb {
             say((Object) table(list));
         }
         if (!others.isEmpty()) {
-            var table = new Table("TASK", "FRAMEWORK", "STATE", "HOST", "SINCE");
+            var table = new Table("TASK", "FRAMEWORK", "STATE", "HOST", "SINCE", "EXECUTOR");
             others.forEach(task -> table.row(
                     task.id(),
                     task.framework(),
                     task.state(),
                     task.host(),
-                    ago(task.json().path("at"))));
+                    ago(task.json().path("at")),
+                    task.executorId().isEmpty() ? "-" : task.executorId()));
             say((Object) ((list.isEmpty() ? "" : "\n") + table));
         }
         return ExitCode.OK;

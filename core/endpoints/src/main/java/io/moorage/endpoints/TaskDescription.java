@@ -1,6 +1,8 @@
 package io.moorage.endpoints;
 
+import io.moorage.api.CheckInfo;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
@@ -8,9 +10,12 @@ import io.moorage.api.TaskLimits;
 import io.moorage.api.TaskStatus;
 import io.moorage.wire.ContainerMessages;
 import io.moorage.wire.DiscoveryMessages;
+import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
+import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.Schema;
+import io.moorage.wire.StatusMessages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +27,7 @@ import java.util.TreeMap;
  * What a task runs is not told: it may hold secrets.
  */
 public final class TaskDescription {
-    private static final Duration GRACE_MAX = Duration.ofNanos(Long.MAX_VALUE);
+
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double THOUSAND = 1_000;
     private static final double BYTES_PER_MIB = 1 << 20;
@@ -31,6 +36,68 @@ public final class TaskDescription {
 
     /** For a {@code Task} of the v1 API. */
     public static Message.Builder describe(Message.Builder task, TaskInfo info) {
+        return settings(task, info)
+                .set(
+                        "executor_id",
+                        info.executor().map(executor -> StatusMessages.id("ExecutorID", executor.executorId())));
+    }
+
+    /** Describes a task completely, as its custom executor receives it. */
+    public static Message forExecutor(FrameworkId frameworkId, TaskInfo info, ResourceMessages.Form form) {
+        return settings(builder("TaskInfo"), info)
+                .set("name", info.name())
+                .set("task_id", StatusMessages.id("TaskID", info.taskId()))
+                .set("agent_id", StatusMessages.id("AgentID", info.agentId()))
+                .set("resources", ResourceMessages.write(info.resources(), form))
+                .set("executor", info.executor().map(executor -> ExecutorMessages.write(frameworkId, executor, form)))
+                .set("data", Optional.of(info.data()).filter(data -> data.length() > 0))
+                .set("health_check", info.healthCheck().map(TaskDescription::withCommand))
+                .set("check", info.check().map(TaskDescription::check))
+                .set("max_completion_time", info.maxCompletionTime().map(ExecutorMessages::duration))
+                .build();
+    }
+
+    private static Message withCommand(HealthCheck check) {
+        return check.probe() instanceof HealthCheck.Command probe
+                ? write(check).toBuilder()
+                        .set("command", ExecutorMessages.command(probe.command()))
+                        .build()
+                : write(check);
+    }
+
+    private static Message check(CheckInfo check) {
+        var message = builder("CheckInfo")
+                .set("delay_seconds", seconds(check.delay()))
+                .set("interval_seconds", seconds(check.interval()))
+                .set("timeout_seconds", seconds(check.timeout()));
+        switch (check.probe()) {
+            case HealthCheck.Http http ->
+                message.set("type", "HTTP")
+                        .set(
+                                "http",
+                                builder("CheckInfo.Http")
+                                        .set("port", (long) http.port())
+                                        .set("path", http.path())
+                                        .build());
+            case HealthCheck.Tcp tcp ->
+                message.set("type", "TCP")
+                        .set(
+                                "tcp",
+                                builder("CheckInfo.Tcp")
+                                        .set("port", (long) tcp.port())
+                                        .build());
+            case HealthCheck.Command probe ->
+                message.set("type", "COMMAND")
+                        .set(
+                                "command",
+                                builder("CheckInfo.Command")
+                                        .set("command", ExecutorMessages.command(probe.command()))
+                                        .build());
+        }
+        return message.build();
+    }
+
+    private static Message.Builder settings(Message.Builder task, TaskInfo info) {
         return task.set("labels", LabelMessages.write(info.labels()))
                 .set("discovery", info.discovery().map(DiscoveryMessages::write))
                 .set("container", info.container().map(ContainerMessages::write))
@@ -82,12 +149,9 @@ public final class TaskDescription {
         }
     }
 
-    private static Message killPolicy(Duration grace) {
-        long nanos = grace.compareTo(GRACE_MAX) > 0 ? Long.MAX_VALUE : grace.toNanos();
+    public static Message killPolicy(Duration grace) {
         return builder("KillPolicy")
-                .set(
-                        "grace_period",
-                        builder("DurationInfo").set("nanoseconds", nanos).build())
+                .set("grace_period", ExecutorMessages.duration(grace))
                 .build();
     }
 

@@ -2,9 +2,18 @@ package io.moorage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.command.Command;
 import io.moorage.engine.scene.PreemptionPlay;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
@@ -15,6 +24,8 @@ import io.moorage.engine.state.PageAppliers;
 import io.moorage.engine.turn.Turn;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -49,6 +60,7 @@ class RandomTurnsTest {
 
         // when
         new Play(SEEDS, reached).preempt();
+        new Play(SEEDS, reached).runExecutor();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
                 SEEDS + SEEDS_WITH_IDENTITY,
@@ -91,6 +103,24 @@ class RandomTurnsTest {
         void preempt() {
             PreemptionPlay.act(scene);
             sameInTheRegistry();
+        }
+
+        void runExecutor() {
+            var agent = scene.agent("host1").advertises("executors").register();
+            var framework = scene.framework("web");
+            var executor = ExecutorInfo.process(
+                    new ExecutorId("e"), Resources.of(1, 32, 0), CommandInfo.shell("run", Map.of()));
+            framework.accept(
+                    framework.offerOf(agent),
+                    TaskInfo.builder(new TaskId("t"), agent.id())
+                            .resources(Resources.of(1, 32, 0))
+                            .executor(Optional.of(executor))
+                            .build());
+            scene.submit(new Command.ExecutorExited(
+                    agent.id(),
+                    scene.live(agent.id()).session(),
+                    new ExecutorKey(framework.id(), executor.executorId()),
+                    new ExitStatus.Unknown()));
         }
 
         private void sameInTheRegistry() {

@@ -1,5 +1,7 @@
 package io.moorage.link;
 
+import io.moorage.api.ExecutorKey;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -66,6 +68,19 @@ public final class RegistrationCheck {
                 return Optional.of(
                         "Cannot register the agent: its tasks use more resources than it has; task '%s' needs %s of the %s that are left."
                                 .formatted(task.task().taskId().value(), held, left));
+            }
+            left = left.minus(held);
+        }
+        var seen = new HashSet<ExecutorKey>();
+        for (var executor : register.executors()) {
+            Objects.requireNonNull(executor.frameworkId());
+            Objects.requireNonNull(executor.role());
+            var id = executor.info().executorId().value();
+            var held = executor.info().resources().flattened();
+            if (!seen.add(executor.key()) || !left.contains(held)) {
+                return Optional.of(
+                        "Cannot register the agent: executor '%s' is listed twice or needs more than the %s that are left."
+                                .formatted(id, left));
             }
             left = left.minus(held);
         }

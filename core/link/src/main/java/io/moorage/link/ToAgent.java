@@ -1,7 +1,10 @@
 package io.moorage.link;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.DrainConfig;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusUuid;
@@ -9,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.format.Compatible;
+import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.util.List;
@@ -82,14 +86,25 @@ public sealed interface ToAgent extends LinkMessage {
 
     /** Starts tasks; each is refused with TASK_DROPPED if it exceeds what is free or names an older agent version. */
     @TypeName("Launch")
-    record Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks, LaunchTerms terms)
+    record Launch(
+            FrameworkId frameworkId,
+            long agentVersion,
+            List<TaskInfo> tasks,
+            LaunchTerms terms,
+            @Requires("executors") List<ExecutorId> newExecutors)
             implements ToAgent {
+        /** Creates a launch that allocates resources to no new executor, so the agent must start none. */
+        public Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks, LaunchTerms terms) {
+            this(frameworkId, agentVersion, tasks, terms, List.of());
+        }
+
         public Launch(FrameworkId frameworkId, long agentVersion, List<TaskInfo> tasks) {
             this(frameworkId, agentVersion, tasks, LaunchTerms.UNSTATED);
         }
 
         public Launch {
             tasks = List.copyOf(tasks);
+            newExecutors = newExecutors == null ? List.of() : List.copyOf(newExecutors);
             terms = terms == null ? LaunchTerms.UNSTATED : terms; // an older master leaves them out
         }
     }
@@ -130,4 +145,14 @@ public sealed interface ToAgent extends LinkMessage {
     /** Asks what is in a folder of a sandbox. */
     @TypeName("BrowseFiles")
     record BrowseFiles(long requestId, FrameworkId frameworkId, TaskId taskId, String path) implements ToAgent {}
+
+    /** Shuts down an executor and its tasks. */
+    @TypeName("ShutdownExecutor")
+    @Requires("executors")
+    record ShutdownExecutor(ExecutorKey executor) implements ToAgent {}
+
+    /** Bytes from a scheduler for its executor. */
+    @TypeName("MessageExecutor")
+    @Requires("executors")
+    record MessageExecutor(ExecutorKey executor, Blob data) implements ToAgent {}
 }

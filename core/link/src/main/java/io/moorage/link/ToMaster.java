@@ -5,6 +5,8 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
 import io.moorage.api.DrainConfig;
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -12,6 +14,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +45,22 @@ public sealed interface ToMaster extends LinkMessage {
             long agentVersion,
             Resources converted,
             Optional<DrainConfig> drain,
-            List<ReportedTask> tasks)
+            List<ReportedTask> tasks,
+            @Requires("executors") List<RunningExecutor> executors)
             implements ToMaster {
+        /** Creates the registration of an agent without custom executors. */
+        public Register(
+                Optional<AgentId> agentId,
+                Optional<ClusterId> clusterId,
+                String bootId,
+                AgentInfo info,
+                long agentVersion,
+                Resources converted,
+                Optional<DrainConfig> drain,
+                List<ReportedTask> tasks) {
+            this(agentId, clusterId, bootId, info, agentVersion, converted, drain, tasks, List.of());
+        }
+
         public Register(
                 Optional<AgentId> agentId,
                 Optional<ClusterId> clusterId,
@@ -59,6 +76,7 @@ public sealed interface ToMaster extends LinkMessage {
             converted = converted == null ? Resources.NONE : converted;
             drain = drain == null ? Optional.empty() : drain;
             tasks = List.copyOf(tasks);
+            executors = executors == null ? List.of() : List.copyOf(executors);
         }
     }
 
@@ -138,4 +156,14 @@ public sealed interface ToMaster extends LinkMessage {
      * @param modifiedMillis since 1970
      */
     record FileEntry(String path, boolean directory, long size, long modifiedMillis) {}
+
+    /** An executor has exited or was never started; its resources are free. */
+    @TypeName("ExecutorExited")
+    @Requires("executors")
+    record ExecutorExited(ExecutorKey executor, ExitStatus exit) implements ToMaster {}
+
+    /** Bytes from an executor for its scheduler. */
+    @TypeName("ExecutorMessage")
+    @Requires("executors")
+    record ExecutorMessage(ExecutorKey executor, Blob data) implements ToMaster {}
 }

@@ -194,6 +194,8 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.Acknowledge acknowledge -> {}
             case ToAgent.Acknowledgements several -> {}
             case ToAgent.RepeatUpdates repeat -> {}
+            case ToAgent.ShutdownExecutor shutdown -> {}
+            case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.Ping ping -> {
                 if (answersPings) {
                     say(new ToMaster.Pong(ping.number()));

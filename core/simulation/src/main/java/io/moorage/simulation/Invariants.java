@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.agent.engine.VolumeLayout;
 import io.moorage.api.AgentId;
 import io.moorage.api.Disk;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What must hold: I1, I2, I3, I7, I13, I14, I16 and I17 after every step, I9 when the world is healed. */
 @SuppressWarnings("ReferenceEquality") // of lists that are new when something is
@@ -63,7 +65,7 @@ final class Invariants {
         Set<TaskKey> running = new HashSet<>();
         for (var agent : agents) {
             var used = Resources.NONE;
-            for (var config : agent.host().running()) {
+            for (var config : agent.runningTasks()) {
                 if (!running.add(key(config))) {
                     throw world.broken("I1: task '%s' runs twice."
                             .formatted(config.task().taskId().value()));
@@ -223,8 +225,7 @@ final class Invariants {
         Set<String> kernels = new TreeSet<>();
         Set<String> agentViews = new TreeSet<>();
         for (var agent : agents) {
-            agent.host()
-                    .running()
+            agent.runningTasks()
                     .forEach(config -> kernels.add(key(config).taskId().value()));
             if (!agent.up()) {
                 return Optional.of(agent.name() + " is down");
@@ -261,7 +262,7 @@ final class Invariants {
                     .filter(key -> key.startsWith("instance/"))
                     .forEach(key -> frameworks.add(key.substring("instance/".length())));
         }
-        var stray = strayVolumes(state);
+        var stray = strayVolumes(state).or(() -> strayExecutors(state));
         if (stray.isPresent()) {
             return stray;
         }
@@ -309,5 +310,22 @@ final class Invariants {
 
     private static TaskKey key(ContainerConfig config) {
         return new TaskKey(config.frameworkId(), config.task().taskId());
+    }
+
+    private Optional<String> strayExecutors(ClusterState state) {
+        for (var agent : agents) {
+            var own = agent.image().heldExecutors().stream()
+                    .map(HeldExecutor::key)
+                    .collect(Collectors.toSet());
+            var known = agent.agentId()
+                    .flatMap(state::agent)
+                    .map(live -> live.executors().keySet())
+                    .orElse(Set.of());
+            if (!own.equals(known)) {
+                return Optional.of(
+                        "%s runs the executors %s, but the master reports %s".formatted(agent.name(), own, known));
+            }
+        }
+        return Optional.empty();
     }
 }

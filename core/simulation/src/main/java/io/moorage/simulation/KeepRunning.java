@@ -3,6 +3,8 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
@@ -46,6 +48,11 @@ import java.util.TreeMap;
 public record KeepRunning(String name, Role role, String command, Resources resources, Duration failoverTimeout)
         implements SchedulerFactory {
     static final String WANTED = "wanted";
+    /** The command that makes all tasks on an agent share one custom executor. */
+    static final String IN_EXECUTOR = "executor";
+
+    static final ExecutorInfo EXECUTOR = ExecutorInfo.process(
+            new ExecutorId("shared"), Resources.of(0.25, 32, 0), CommandInfo.shell("run", Map.of()));
 
     /** More of the same agent is offered at once, whatever was declined before. */
     private static final Duration TOO_SMALL = Duration.ofSeconds(15);
@@ -97,6 +104,8 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 case SchedulerEvent.Update update -> update(calls, update.status());
                 case SchedulerEvent.UpdateOperationStatus update -> {}
                 case SchedulerEvent.UpdateRefused refused -> {}
+                case SchedulerEvent.ExecutorMessage message -> {}
+                case SchedulerEvent.ExecutorExited exited -> {}
                 case SchedulerEvent.Failure failure -> {}
                 case SchedulerEvent.AgentRecovered recovered -> reconcile(calls, Optional.of(recovered.agentId()));
                 case SchedulerEvent.Recovered recovered -> {
@@ -151,6 +160,9 @@ public record KeepRunning(String name, Role role, String command, Resources reso
 
         private void offer(List<SchedulerCall> calls, Offer offer, long entropy) {
             var left = offer.resources();
+            if (spec.command.equals(IN_EXECUTOR) && offer.executorIds().isEmpty()) {
+                left = left.contains(EXECUTOR.resources()) ? left.minus(EXECUTOR.resources()) : Resources.NONE;
+            }
             var tasks = new ArrayList<TaskInfo>();
             for (var chosen = left.find(spec.resources);
                     instances.size() - ending.size() < wanted && chosen.isPresent();
@@ -160,16 +172,13 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 instances.put(id, offer.agentId());
                 calls.add(new SchedulerCall.Put(
                         INSTANCE + id, Blob.utf8(offer.agentId().value())));
-                tasks.add(new TaskInfo(
-                        new TaskId(id),
-                        spec.name,
-                        offer.agentId(),
-                        chosen.get(),
-                        CommandInfo.shell(spec.command, Map.of()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        new TreeMap<>()));
+                var task = TaskInfo.builder(new TaskId(id), offer.agentId())
+                        .name(spec.name)
+                        .resources(chosen.get());
+                tasks.add((spec.command.equals(IN_EXECUTOR)
+                                ? task.executor(Optional.of(EXECUTOR))
+                                : task.command(CommandInfo.shell(spec.command, Map.of())))
+                        .build());
             }
             calls.add(
                     tasks.isEmpty()
@@ -197,6 +206,12 @@ public record KeepRunning(String name, Role role, String command, Resources reso
             } else if (!mine && !over) {
                 calls.add(new SchedulerCall.Kill(status.taskId(), status.agentId(), Optional.empty()));
             }
+            status.agentId()
+                    .filter(agent -> spec.command.equals(IN_EXECUTOR))
+                    .ifPresent(agent -> calls.add(
+                            instances.containsValue(agent)
+                                    ? new SchedulerCall.MessageExecutor(agent, EXECUTOR.executorId(), Blob.utf8(id))
+                                    : new SchedulerCall.ShutdownExecutor(agent, EXECUTOR.executorId())));
             if (status.uuid().isPresent() && status.agentId().isPresent()) {
                 calls.add(new SchedulerCall.Acknowledge(
                         status.taskId(), status.agentId().get(), status.uuid().get()));

@@ -10,6 +10,7 @@ import io.moorage.agent.engine.JournalRecord;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.CheckStatus;
+import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
@@ -22,10 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** An agent process on its host: the production engine, with a simulated journal, link and containers. */
 public final class SimAgent implements SimLink.End {
@@ -38,6 +41,7 @@ public final class SimAgent implements SimLink.End {
     private final String name;
     private AgentInfo info;
     private final SimHost host;
+    private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
     private final CompletionInvariant completion;
     private SimLog<JournalRecord> journal = new SimLog<>();
     private final ArrayDeque<AgentOutput> outbox = new ArrayDeque<>();
@@ -169,6 +173,7 @@ public final class SimAgent implements SimLink.End {
         syncing = false;
         wakeAt = Optional.empty();
         host.abandon();
+        executors.values().forEach(SimExecutor::disconnect);
         for (var link : links.values()) {
             link.closeAgentSide();
         }
@@ -218,7 +223,7 @@ public final class SimAgent implements SimLink.End {
         }
     }
 
-    private void handle(AgentInput input) {
+    void handle(AgentInput input) {
         if (engine.isEmpty()) {
             return;
         }
@@ -253,7 +258,10 @@ public final class SimAgent implements SimLink.End {
                 }
             }
             case AgentOutput.KeepVolumes order -> host.keepVolumes(order.volumes());
-            case AgentOutput.Launch launch -> host.launch(launch.config());
+            case AgentOutput.Launch launch -> launch(launch.config());
+            case AgentOutput.ToExecutor to ->
+                Optional.ofNullable(executors.get(to.containerId())).ifPresent(executor -> executor.on(to.event()));
+            case AgentOutput.Grow grow -> {}
             case AgentOutput.Signal signal -> host.signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> host.remove(remove.containerId());
             case AgentOutput.Recover recover ->
@@ -346,5 +354,23 @@ public final class SimAgent implements SimLink.End {
                 handle(new AgentInput.Deadline());
             }
         });
+    }
+
+    private void launch(ContainerConfig config) {
+        host.launch(config);
+        if (config.task().executor().isPresent()) {
+            executors.put(config.containerId(), new SimExecutor(world, this, config));
+        }
+    }
+
+    /** Returns one entry for each task on the host, whether it has its own container or runs in an executor. */
+    List<ContainerConfig> runningTasks() {
+        return executors.isEmpty()
+                ? host.running()
+                : host.running().stream()
+                        .flatMap(config -> Optional.ofNullable(executors.get(config.containerId()))
+                                .map(SimExecutor::tasks)
+                                .orElseGet(() -> Stream.of(config)))
+                        .toList();
     }
 }

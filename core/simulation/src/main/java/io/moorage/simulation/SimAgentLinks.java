@@ -112,6 +112,10 @@ final class SimAgentLinks implements SimLink.End {
                 updates.updates().forEach(RegistrationCheck::complete);
                 fromAgent(agentId, id -> new Command.AgentUpdates(id, link.id(), updates));
             }
+            case ToMaster.ExecutorExited exited ->
+                fromAgent(agentId, id -> new Command.ExecutorExited(id, link.id(), exited.executor(), exited.exit()));
+            case ToMaster.ExecutorMessage sent ->
+                fromAgent(agentId, id -> new Command.ExecutorMessage(id, link.id(), sent.executor(), sent.data()));
             case ToMaster.LaunchAccepted accepted ->
                 fromAgent(agentId, id -> new Command.AgentAcceptedLaunch(id, link.id(), accepted));
             case ToMaster.FrameworkShutDown done ->

@@ -322,7 +322,7 @@ public final class SimCluster {
     /** How many of a framework's tasks the kernels run. */
     public long running(String name) {
         return agents.stream()
-                .flatMap(agent -> agent.host().running().stream())
+                .flatMap(agent -> agent.runningTasks().stream())
                 .filter(config -> config.task().name().equals(name))
                 .count();
     }

@@ -37,6 +37,11 @@ public final class OfferMessages {
                 .set("domain", offer.domain().map(OfferMessages::domain))
                 .set("resources", ResourceMessages.write(said(offer.resources(), form), form))
                 .set("attributes", ResourceMessages.attributes(offer.attributes()))
+                .set(
+                        "executor_ids",
+                        offer.executorIds().stream()
+                                .map(id -> StatusMessages.id("ExecutorID", id))
+                                .toList())
                 .set("unavailability", offer.unavailability().map(OfferMessages::unavailability))
                 .set("allocation_info", form.allocatedTo().map(ResourceMessages::allocation))
                 .build();

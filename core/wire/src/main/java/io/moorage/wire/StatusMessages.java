@@ -2,6 +2,7 @@ package io.moorage.wire;
 
 import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
+import io.moorage.api.ExecutorReport;
 import io.moorage.api.Id;
 import io.moorage.api.OperationStatus;
 import io.moorage.api.StatusSource;
@@ -39,6 +40,8 @@ public final class StatusMessages {
                 .set("timestamp", seconds(status.timestamp()))
                 .set("uuid", status.uuid().map(StatusMessages::uuid))
                 .set("healthy", status.healthy())
+                .set("data", status.executor().map(ExecutorReport::data).filter(data -> data.length() > 0))
+                .set("labels", status.executor().flatMap(report -> LabelMessages.write(report.labels())))
                 .set("check_status", status.check().map(StatusMessages::check))
                 .set("container_status", status.container().map(ContainerMessages::write))
                 .set(
@@ -71,6 +74,9 @@ public final class StatusMessages {
 
     /** Each task has its own, which has the task's id, as Mesos' has of a command. */
     private static Optional<Message> executor(TaskStatus status) {
+        if (status.executor().isPresent()) {
+            return status.executor().map(report -> id("ExecutorID", report.executorId()));
+        }
         return status.source() == StatusSource.EXECUTOR
                 ? Optional.of(id("ExecutorID", status.taskId()))
                 : Optional.empty();

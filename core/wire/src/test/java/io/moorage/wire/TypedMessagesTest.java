@@ -8,6 +8,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.ExecutorId;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
@@ -82,7 +83,13 @@ class TypedMessagesTest {
                 "127.0.0.1",
                 role,
                 ResourceMessages.read(recorded.messages("resources")),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                recorded.messages("executor_ids").stream()
+                        .map(id -> new ExecutorId(id.text("value").orElseThrow()))
+                        .toList());
     }
 
     private static String value(Message message, String field) {

@@ -155,6 +155,8 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.MarkedGone gone -> {}
             case ToAgent.Kill kill -> kill(kill);
             case ToAgent.RepeatUpdates repeat -> {}
+            case ToAgent.ShutdownExecutor shutdown -> {}
+            case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.ReadFile read -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

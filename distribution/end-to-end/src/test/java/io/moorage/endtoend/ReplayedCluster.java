@@ -151,6 +151,7 @@ final class ReplayedCluster implements AutoCloseable {
         known.put(
                 "\"hostname\":\"localhost\"",
                 "\"hostname\":" + slave(named.getFirst()).path("hostname"));
+        known.put("{TOOLS_DIR}", Path.of("src/test/resources").toAbsolutePath().toString());
         return known;
     }
 

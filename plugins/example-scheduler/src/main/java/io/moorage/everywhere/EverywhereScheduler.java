@@ -29,6 +29,7 @@ import io.moorage.api.scheduler.SchedulerCall.Respond;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.SetTimer;
 import io.moorage.api.scheduler.SchedulerCall.TaskReference;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerEvent.AgentRecovered;
 import io.moorage.api.scheduler.SchedulerEvent.Error;
 import io.moorage.api.scheduler.SchedulerEvent.Failure;
@@ -100,6 +101,8 @@ final class EverywhereScheduler implements Scheduler {
             case RescindInverseOffer rescind -> {}
             case Update update -> heard(update.status(), delivery.now(), calls);
             case UpdateOperationStatus update -> {} // this scheduler reserves nothing
+            case SchedulerEvent.ExecutorMessage message -> {}
+            case SchedulerEvent.ExecutorExited exited -> {}
             case UpdateRefused refused -> {} // this scheduler never sends UpdateFramework
             case Failure failure -> {} // tasks are tied to their agent, so wait for it to return
             case AgentRecovered recovered -> reconcile(recovered.agentId(), calls);

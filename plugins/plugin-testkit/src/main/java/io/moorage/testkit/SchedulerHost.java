@@ -575,6 +575,8 @@ public final class SchedulerHost {
             case SchedulerCall.UpdateFramework update -> roles.updated(update.info());
             case SchedulerCall.AcknowledgeOperationStatus acknowledge -> {}
             case SchedulerCall.ReconcileOperations reconcile -> {}
+            case SchedulerCall.ShutdownExecutor shutdown -> {}
+            case SchedulerCall.MessageExecutor message -> {}
             case SchedulerCall.Kill kill ->
                 Optional.ofNullable(tasks.get(kill.taskId())).ifPresent(t -> t.killWanted = true);
             case SchedulerCall.Acknowledge acknowledge -> unacknowledged.remove(acknowledge.uuid());

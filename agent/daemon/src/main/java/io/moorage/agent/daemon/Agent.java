@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.agent.daemon.http.AgentRoutes;
 import io.moorage.agent.daemon.http.CallerGate;
@@ -61,6 +62,8 @@ public final class Agent implements AutoCloseable {
     private final OldSandboxes old;
     private final DiskWatch disk;
     private final AgentHttp http;
+    private final ExecutorApi executors;
+    private final String executorEndpoint;
     private final TaskHistory history = new TaskHistory();
     private final AtomicLong launchErrors = new AtomicLong();
     private final Duration recovery;
@@ -122,7 +125,8 @@ public final class Agent implements AutoCloseable {
         var identity = settings.identity().isEmpty()
                 ? Optional.<AgentIdentity>empty()
                 : Optional.of(new AgentIdentity(vertx, settings.identity().get(), InstantSource.system()));
-        http = AgentHttp.listen(vertx, settings.httpPlace(identity));
+        var place = settings.httpPlace(identity);
+        http = AgentHttp.listen(vertx, place);
         var info = info(settings, http.port());
         var engine = new AgentEngine(config(settings, info), journal.recovery().image());
         containerizers = new Containerizers(runtimes, this::heard);
@@ -134,8 +138,19 @@ public final class Agent implements AutoCloseable {
         closers.push(old);
         disk = new DiskWatch(settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer);
         closers.push(disk);
-        http.tell(AgentRoutes.router(vertx, described(settings, info, host), host, gate(vertx, identity)));
-        var desk = new SandboxDesk(settings.workDirectory(), () -> loop.image().agentId());
+        executors = new ExecutorApi(
+                vertx,
+                new ExecutorApi.Config(info, settings.dataDirectory().resolve("executor.key"), settings.authenticate()),
+                loop::image,
+                loop::offer);
+        executorEndpoint = place.keys().isPresent()
+                ? ExecutorEndpoint.separate(
+                        vertx, executors, settings.dataDirectory().resolve("executor.port"))
+                : ExecutorEndpoint.shared(settings, http.port());
+        http.tell(executors.mount(
+                AgentRoutes.router(vertx, described(settings, info, host), host, gate(vertx, identity))));
+        var desk = new SandboxDesk(
+                settings.workDirectory(), () -> loop.image().agentId(), task -> history.sandbox(loop.image(), task));
         link = new MasterLink(
                 vertx,
                 settings.masters(),
@@ -260,10 +275,16 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.KeepVolumes order -> volumes.keep(order);
             case AgentOutput.Launch launch -> {
                 disk.launched(launch.config());
-                containerizers.launch(launch.config());
+                containerizers.launch(executors.withAccess(launch.config(), executorEndpoint));
             }
             case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());
-            case AgentOutput.Remove remove -> containerizers.remove(remove.containerId());
+            case AgentOutput.Remove remove -> {
+                executors.remove(remove.containerId());
+                containerizers.remove(remove.containerId());
+            }
+            case AgentOutput.ToExecutor to -> executors.send(to.containerId(), to.event());
+            case AgentOutput.Grow grow ->
+                containerizers.grow(grow.config(), executors.pause(grow.config().containerId()));
             case AgentOutput.Recover recover -> containerizers.recover(recover);
             case AgentOutput.WatchHealth watch -> watch(watch);
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());

@@ -6,6 +6,7 @@ import io.moorage.agent.engine.AgentEngine;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.agent.engine.AgentOutput;
+import io.moorage.agent.engine.ExecutorCall;
 import io.moorage.agent.engine.JournalRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,6 +69,13 @@ final class AgentLoop implements AutoCloseable {
 
     /** Hands over an input; returns whether it will be handled. */
     boolean offer(AgentInput input) {
+        // Executors must neither crowd out the master nor precede the Started input.
+        if (input instanceof AgentInput.FromExecutor from
+                && (!thread.isAlive()
+                        || (mailbox.size() >= MAILBOX_SOFT_MAX / 2
+                                && !(from.call() instanceof ExecutorCall.Disconnected)))) {
+            return false;
+        }
         boolean repeated = input instanceof AgentInput.FromMaster || input instanceof AgentInput.HealthChanged;
         if (repeated && mailbox.size() >= MAILBOX_SOFT_MAX) {
             return false;

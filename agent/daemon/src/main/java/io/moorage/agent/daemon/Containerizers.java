@@ -64,6 +64,10 @@ final class Containerizers implements AutoCloseable {
         }
     }
 
+    void grow(ContainerConfig config, Runnable done) {
+        attempt(config.containerId(), containerizer -> containerizer.grow(config, done));
+    }
+
     void signal(ContainerId id, int signal) {
         attempt(id, containerizer -> containerizer.signal(id, signal));
     }

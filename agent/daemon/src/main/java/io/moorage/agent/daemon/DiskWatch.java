@@ -170,13 +170,11 @@ final class DiskWatch implements AutoCloseable {
     }
 
     private boolean isRunning(ContainerId id) {
-        return image.get().containers().containsKey(id);
+        return image.get().runs(id);
     }
 
     private List<ContainerConfig> running() {
-        return image.get().containers().values().stream()
-                .flatMap(held -> held.container().stream())
-                .toList();
+        return image.get().runningContainers();
     }
 
     private void repeat(String name, Check check) {

@@ -192,7 +192,7 @@ final class OldSandboxes implements AutoCloseable {
 
     private boolean isOver(Path run) {
         try {
-            return !image.get().containers().containsKey(new ContainerId(String.valueOf(run.getFileName())));
+            return !image.get().runs(new ContainerId(String.valueOf(run.getFileName())));
         } catch (IllegalArgumentException notOurs) {
             return false;
         }

@@ -2,6 +2,7 @@ package io.moorage.agent.daemon;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
+import io.moorage.api.TaskKey;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Answers questions about files, a bounded number at once, each on a virtual thread of its own, for disks are slow. */
@@ -19,8 +21,8 @@ final class SandboxDesk {
     private final SandboxFiles files;
     private final Supplier<Optional<AgentId>> agentId;
 
-    SandboxDesk(Path workDirectory, Supplier<Optional<AgentId>> agentId) {
-        files = new SandboxFiles(workDirectory);
+    SandboxDesk(Path workDirectory, Supplier<Optional<AgentId>> agentId, Function<TaskKey, Optional<Path>> inExecutor) {
+        files = new SandboxFiles(workDirectory, inExecutor);
         this.agentId = agentId;
     }
 

@@ -6,6 +6,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.endpoints.FileSteps;
 import io.moorage.endpoints.PublishedFiles;
 import io.moorage.link.LinkProtocol;
@@ -25,7 +26,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -36,8 +39,10 @@ final class SandboxFiles {
     private static final int DEPTH_MAX = FileSteps.DEPTH_MAX;
 
     private final Path workDirectory;
+    private final Function<TaskKey, Optional<Path>> inExecutor;
 
-    SandboxFiles(Path workDirectory) {
+    SandboxFiles(Path workDirectory, Function<TaskKey, Optional<Path>> inExecutor) {
+        this.inExecutor = inExecutor;
         this.workDirectory = workDirectory;
     }
 
@@ -71,6 +76,10 @@ final class SandboxFiles {
 
     /** The newest run of the task. */
     private Path newest(AgentId agentId, FrameworkId frameworkId, TaskId taskId) throws IOException {
+        var shared = inExecutor.apply(new TaskKey(frameworkId, taskId));
+        if (shared.isPresent()) {
+            return shared.get();
+        }
         var runs = Path.of(SandboxLayout.runs(workDirectory.toString(), agentId, frameworkId, taskId));
         if (!Files.isDirectory(runs, LinkOption.NOFOLLOW_LINKS)) {
             throw new Unreadable("this agent has no sandbox for task '%s'".formatted(taskId.value()));

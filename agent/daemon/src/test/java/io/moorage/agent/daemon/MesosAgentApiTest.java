@@ -313,7 +313,7 @@ class MesosAgentApiTest {
 
     @Test
     void shouldAnswerCallsBelowThePathOfItsApi() throws Exception {
-        for (var path : Map.of("/api/v1/operator", 200, "/api/v1/executor", 404, "/slave(1)/api/v1/operator", 200)
+        for (var path : Map.of("/api/v1/operator", 200, "/api/v1/executor", 400, "/slave(1)/api/v1/operator", 200)
                 .entrySet()) {
             var answer = RunningAgent.HTTP.send(
                     HttpRequest.newBuilder(agent.uri(path.getKey()))

@@ -2,8 +2,11 @@ package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.engine.AgentImage;
+import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.DiscoveryInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
@@ -137,6 +140,27 @@ final class RunningAgent implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Launches task "t" of a new executor and returns the executor's environment. */
+    Map<String, String> launchExecutor(String framework) throws Exception {
+        var info =
+                ExecutorInfo.process(new ExecutorId("e"), Resources.of(1, 64, 0), CommandInfo.shell("run", Map.of()));
+        var task = TaskInfo.builder(new TaskId("t"), FakeMaster.AGENT)
+                .resources(Resources.of(1, 32, 0))
+                .executor(Optional.of(info))
+                .data(Blob.utf8("abc"))
+                .build();
+        var terms = LaunchTerms.of(
+                Role.DEFAULT, new FrameworkInfo(framework, "", List.of(Role.DEFAULT), Duration.ZERO, Set.of(), "", ""));
+        master.say(new ToAgent.Launch(
+                new FrameworkId(framework), version, List.of(task), terms, List.of(info.executorId())));
+        master.hear(ToMaster.LaunchAccepted.class);
+        return containers.running.values().stream()
+                .filter(config -> config.frameworkId().value().equals(framework))
+                .findFirst()
+                .orElseThrow()
+                .environment();
     }
 
     AgentImage image() {

@@ -11,6 +11,7 @@ import io.moorage.link.ToMaster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,7 @@ class SandboxFilesTest {
 
     @BeforeEach
     void makeASandbox() throws Exception {
-        files = new SandboxFiles(work);
+        files = new SandboxFiles(work, task -> Optional.empty());
         var runs = work.resolve("slaves/a-1/frameworks/f-1/executors/t/runs");
         var older = Files.createDirectories(runs.resolve("z-older"));
         sandbox = Files.createDirectories(runs.resolve("a-newer"));

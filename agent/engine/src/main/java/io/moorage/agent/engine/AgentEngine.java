@@ -2,7 +2,9 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.Blob;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
+import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Instant;
@@ -23,6 +25,9 @@ public final class AgentEngine {
     private final Conversions conversions;
     private final Launches launches;
     private final Kills kills;
+    private final ExecutorTasks executorTasks;
+    private final ExecutorLifecycle executors;
+    private final ExecutorCalls executorCalls;
     private final Leaving leaving;
     private final Frameworks frameworks;
     private final Containers containers;
@@ -39,10 +44,13 @@ public final class AgentEngine {
         this.image = image;
         session = new Session(config);
         conversions = new Conversions(config);
-        launches = new Launches(config, streams, ended);
-        kills = new Kills(config, timers, streams, session);
+        executorTasks = new ExecutorTasks(streams, session);
+        executors = new ExecutorLifecycle(timers, session, executorTasks);
+        executorCalls = new ExecutorCalls(session, executorTasks, executors);
+        launches = new Launches(config, streams, ended, executorTasks);
+        kills = new Kills(config, timers, streams, session, executors);
         leaving = new Leaving(kills);
-        frameworks = new Frameworks(streams, kills, ended);
+        frameworks = new Frameworks(streams, kills, ended, executors);
         containers = new Containers(timers, streams, kills, frameworks);
     }
 
@@ -65,12 +73,13 @@ public final class AgentEngine {
             case AgentInput.LinkClosed closed -> linkClosed(closed.linkId());
             case AgentInput.FromMaster said -> fromMaster(turn, said);
             case AgentInput.Container event -> {
-                containers.on(turn, session, event.event());
+                containerEvent(turn, event.event());
                 leaving.stopAtLast(turn);
             }
             case AgentInput.HealthChanged changed -> containers.health(turn, session, changed);
             case AgentInput.Checked checked -> containers.checked(turn, session, checked);
-            case AgentInput.DiskExceeded exceeded -> containers.diskExceeded(turn, exceeded);
+            case AgentInput.DiskExceeded exceeded -> diskExceeded(turn, exceeded);
+            case AgentInput.FromExecutor from -> executorCalls.handle(turn, from.containerId(), from.call());
             case AgentInput.RuntimesChanged changed -> {
                 if (session.advertise(turn, changed.runtimes())) {
                     streams.stop();
@@ -108,17 +117,17 @@ public final class AgentEngine {
         }
         if (!turn.image().bootId().equals(bootId)) {
             turn.image().heldTasks().filter(HeldTask::live).toList().forEach(held -> gone(turn, held));
+            turn.image()
+                    .heldExecutors()
+                    .forEach(executor -> turn.journal(new JournalRecord.ExecutorEnded(executor.containerId())));
             turn.journal(new JournalRecord.BootSeen(newBootId));
         }
+        executors.resume(turn);
         for (var frameworkId : List.copyOf(turn.image().shuttingDown())) {
             frameworks.finish(turn, session, frameworkId);
         }
         kills.resume(turn);
-        turn.order(new AgentOutput.Recover(turn.image()
-                .heldTasks()
-                .filter(HeldTask::live)
-                .flatMap(held -> held.container().stream())
-                .toList()));
+        turn.order(new AgentOutput.Recover(turn.image().runningContainers()));
         leaving.resume(turn);
     }
 
@@ -163,6 +172,12 @@ public final class AgentEngine {
             case ToAgent.Drain drain -> leaving.drain(turn, drain);
             case ToAgent.MarkedGone gone -> leaving.markedGone(turn, session, gone);
             case ToAgent.Launch launch -> launches.launch(turn, session, launch);
+            case ToAgent.ShutdownExecutor shutdown -> executors.shutdown(turn, shutdown.executor(), Optional.empty());
+            case ToAgent.MessageExecutor message ->
+                turn.image()
+                        .executor(message.executor())
+                        .ifPresent(executor ->
+                                executorTasks.send(turn, executor, new ExecutorEvent.Message(message.data())));
             case ToAgent.Kill kill -> kills.kill(turn, kill);
             case ToAgent.Acknowledge acknowledge -> acknowledge(turn, acknowledge);
             case ToAgent.Acknowledgements several -> several.all().forEach(one -> acknowledge(turn, one));
@@ -200,10 +215,33 @@ public final class AgentEngine {
         for (var timer = timers.take(turn.now()); timer.isPresent(); timer = timers.take(turn.now())) {
             var key = timer.orElseThrow().key();
             switch (timer.orElseThrow().purpose()) {
+                case EXECUTOR -> executors.timerFired(turn, key);
                 case RESEND -> streams.resend(turn, session, key);
                 case KILL -> kills.overdue(turn, key);
                 case TIME -> kills.outOfTime(turn, key);
             }
+        }
+    }
+
+    private void containerEvent(Turn turn, ContainerEvent event) {
+        var executor = turn.image().executors().get(event.containerId());
+        if (executor == null) {
+            containers.on(turn, session, event);
+            return;
+        }
+        executors.on(turn, executor, event);
+        if (turn.image().shuttingDown().contains(executor.key().frameworkId())) {
+            frameworks.finish(turn, session, executor.key().frameworkId());
+        }
+    }
+
+    private void diskExceeded(Turn turn, AgentInput.DiskExceeded exceeded) {
+        var executor = turn.image().executors().get(exceeded.containerId());
+        if (executor == null) {
+            containers.diskExceeded(turn, exceeded);
+        } else {
+            executors.destroy(
+                    turn, executor, StatusReason.CONTAINER_LIMITATION_DISK, "was killed. " + exceeded.message());
         }
     }
 }

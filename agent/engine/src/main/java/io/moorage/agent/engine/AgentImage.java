@@ -5,10 +5,12 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.ContainerId;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.containerizer.ContainerConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,6 +48,7 @@ public record AgentImage(
         Resources used,
         PMap<FrameworkId, PMap<TaskId, HeldTask>> tasks,
         PMap<ContainerId, HeldTask> containers,
+        PMap<ContainerId, HeldExecutor> executors,
         int taskCount,
         long listWeight,
         PSet<FrameworkId> shuttingDown,
@@ -61,6 +64,7 @@ public record AgentImage(
             Resources.NONE,
             Resources.NONE,
             Resources.NONE,
+            HashTreePMap.empty(),
             HashTreePMap.empty(),
             HashTreePMap.empty(),
             0,
@@ -99,6 +103,8 @@ public record AgentImage(
         }
         bootId.ifPresent(id -> records.add(new JournalRecord.BootSeen(id)));
         heldTasks().forEach(held -> records.add(new JournalRecord.TaskHeld(held)));
+        // After the tasks, whose resources each executor already includes.
+        heldExecutors().forEach(executor -> records.add(new JournalRecord.ExecutorHeld(executor)));
         shuttingDown.stream()
                 .sorted(Comparator.comparing(FrameworkId::value))
                 .forEach(id -> records.add(new JournalRecord.FrameworkShutdownAsked(id)));
@@ -132,5 +138,41 @@ public record AgentImage(
     public Stream<HeldTask> heldTasks(FrameworkId frameworkId) {
         return tasks.getOrDefault(frameworkId, HashTreePMap.empty()).values().stream()
                 .sorted(Comparator.comparing(HeldTask::key, HeldTask.BY_KEY));
+    }
+
+    /** Returns the executors in a stable order. */
+    public List<HeldExecutor> heldExecutors() {
+        return executors.values().stream()
+                .sorted(Comparator.comparing(executor -> executor.containerId().value()))
+                .toList();
+    }
+
+    public Optional<HeldExecutor> executor(ExecutorKey key) {
+        return executors.values().stream()
+                .filter(executor -> executor.key().equals(key))
+                .findFirst();
+    }
+
+    /** Returns the active tasks of an executor. */
+    List<HeldTask> tasksOf(HeldExecutor executor) {
+        var key = Optional.of(executor.key());
+        return heldTasks(executor.key().frameworkId())
+                .filter(held -> held.live() && held.executorKey().equals(key))
+                .toList();
+    }
+
+    /** Returns whether the container of a command task or executor is still in use. */
+    public boolean runs(ContainerId id) {
+        return containers.containsKey(id) || executors.containsKey(id);
+    }
+
+    /** Returns the containers of all command tasks and executors, in a stable order. */
+    public List<ContainerConfig> runningContainers() {
+        return Stream.concat(
+                        heldTasks()
+                                .filter(held -> held.live() && !held.hosted())
+                                .flatMap(held -> held.container().stream()),
+                        heldExecutors().stream().map(HeldExecutor::grown))
+                .toList();
     }
 }

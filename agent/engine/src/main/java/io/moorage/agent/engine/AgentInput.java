@@ -56,4 +56,7 @@ public sealed interface AgentInput {
 
     /** The instant of {@link AgentEngine#nextDeadline} has come. */
     record Deadline() implements AgentInput {}
+
+    /** A call of the executor in the container. */
+    record FromExecutor(ContainerId containerId, ExecutorCall call) implements AgentInput {}
 }

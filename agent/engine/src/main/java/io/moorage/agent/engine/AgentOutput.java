@@ -59,4 +59,10 @@ public sealed interface AgentOutput {
 
     /** A line for the operator's log. */
     record Note(String sentence) implements AgentOutput {}
+
+    /** Sends an event to the executor in the container. */
+    record ToExecutor(ContainerId containerId, ExecutorEvent event) implements AgentOutput {}
+
+    /** Raises the limits of an executor's container. Later events for the executor must wait for that. */
+    record Grow(ContainerConfig config) implements AgentOutput {}
 }

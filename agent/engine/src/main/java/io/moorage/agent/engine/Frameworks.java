@@ -8,9 +8,11 @@ import java.util.Optional;
 final class Frameworks {
     private final Streams streams;
     private final Kills kills;
+    private final ExecutorLifecycle executors;
     private final EndedTasks ended;
 
-    Frameworks(Streams streams, Kills kills, EndedTasks ended) {
+    Frameworks(Streams streams, Kills kills, EndedTasks ended, ExecutorLifecycle executors) {
+        this.executors = executors;
         this.streams = streams;
         this.kills = kills;
         this.ended = ended;
@@ -24,10 +26,14 @@ final class Frameworks {
         for (var held : tasks) {
             streams.forget(held.key());
             ended.add(held.key(), turn.now());
-            if (held.live()) {
+            if (held.live() && !held.hosted()) {
                 kills.end(turn, held, Optional.empty());
             }
         }
+        turn.image().heldExecutors().stream()
+                .map(HeldExecutor::key)
+                .filter(key -> key.frameworkId().equals(frameworkId))
+                .forEach(key -> executors.shutdown(turn, key, Optional.empty()));
         finish(turn, session, frameworkId);
     }
 

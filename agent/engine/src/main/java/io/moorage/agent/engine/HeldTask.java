@@ -1,6 +1,9 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -98,7 +101,7 @@ public record HeldTask(
     /** Whether its agent is to look how it does while it runs. */
     boolean watched() {
         return task.filter(
-                        info -> info.healthCheck().isPresent() || info.check().isPresent())
+                        info -> !info.healthChecks().isEmpty() || info.check().isPresent())
                 .isPresent();
     }
 
@@ -107,8 +110,36 @@ public record HeldTask(
         return pending.isEmpty() ? Optional.empty() : Optional.of(pending.get(0));
     }
 
+    /** Returns whether a custom executor runs this task, so that {@link #container} belongs to the executor. */
+    public boolean hosted() {
+        return task.flatMap(TaskInfo::executor).isPresent();
+    }
+
+    /** Returns the executor that the task specifies; empty for a command task. */
+    public Optional<ExecutorKey> executorKey() {
+        return task.flatMap(TaskInfo::executor).map(info -> new ExecutorKey(frameworkId, info.executorId()));
+    }
+
     TaskKey key() {
         return new TaskKey(frameworkId, taskId);
+    }
+
+    /** Returns this task without the data exchanged with its executor, which is too large to keep in a history. */
+    public HeldTask withoutPayload() {
+        return !hosted()
+                ? this
+                : change(draft -> {
+                    var info = task.orElseThrow();
+                    var executor = info.executor().orElseThrow();
+                    var brief = info.toBuilder()
+                            .data(Blob.EMPTY)
+                            .executor(Optional.of(ExecutorInfo.process(
+                                    executor.executorId(), executor.resources(), executor.command())))
+                            .build();
+                    draft.task = Optional.of(brief);
+                    draft.container = container.map(config -> config.withTask(brief));
+                    draft.pending = List.of();
+                });
     }
 
     HeldTask withTask(TaskInfo info) {

@@ -71,6 +71,8 @@ final class JournalApplier {
             case JournalRecord.ContainerEnded ended -> remove(image, ended.frameworkId(), ended.taskId());
             case JournalRecord.FrameworkShutDown done ->
                 change(image, draft -> draft.shuttingDown = draft.shuttingDown.minus(done.frameworkId()));
+            case JournalRecord.ExecutorHeld held -> putExecutor(image, held.executor());
+            case JournalRecord.ExecutorEnded ended -> removeExecutor(image, ended.containerId());
             case JournalRecord.TaskHeld held -> put(image, held.held());
         };
     }
@@ -121,6 +123,7 @@ final class JournalApplier {
             draft.used = used(image.used(), before, Optional.of(held));
             draft.tasks = image.tasks().plus(held.frameworkId(), ofFramework.plus(held.taskId(), held));
             draft.containers = containers(image, before, Optional.of(held));
+            draft.executors = executors(image, before, Optional.of(held));
             draft.taskCount += before.isPresent() ? 0 : 1;
             draft.listWeight += weight(Optional.of(held)) - weight(before);
         });
@@ -139,6 +142,7 @@ final class JournalApplier {
                     ? image.tasks().minus(frameworkId)
                     : image.tasks().plus(frameworkId, rest);
             draft.containers = containers(image, before, Optional.empty());
+            draft.executors = executors(image, before, Optional.empty());
             draft.taskCount--;
             draft.told = draft.told.minus(new TaskKey(frameworkId, taskId));
             draft.listWeight -= weight(before);
@@ -163,7 +167,7 @@ final class JournalApplier {
     private static PMap<ContainerId, HeldTask> containers(
             AgentImage image, Optional<HeldTask> before, Optional<HeldTask> after) {
         var containers = image.containers();
-        var live = after.filter(HeldTask::live);
+        var live = after.filter(HeldTask::live).filter(held -> !held.hosted());
         if (live.isPresent()) {
             var id = live.orElseThrow().container().orElseThrow().containerId();
             return containers.plus(id, live.orElseThrow());
@@ -171,6 +175,35 @@ final class JournalApplier {
         return before.flatMap(HeldTask::container)
                 .map(config -> containers.minus(config.containerId()))
                 .orElse(containers);
+    }
+
+    private static AgentImage putExecutor(AgentImage image, HeldExecutor executor) {
+        return change(removeExecutor(image, executor.containerId()), draft -> {
+            draft.executors = draft.executors.plus(executor.containerId(), executor);
+            draft.used = draft.used.plus(executor.info().resources());
+            draft.listWeight += ListWeight.of(executor.info());
+        });
+    }
+
+    private static AgentImage removeExecutor(AgentImage image, ContainerId id) {
+        var executor = image.executors().get(id);
+        return executor == null
+                ? image
+                : change(image, draft -> {
+                    draft.executors = draft.executors.minus(id);
+                    draft.used = draft.used.minus(executor.info().resources());
+                    draft.listWeight -= ListWeight.of(executor.info());
+                });
+    }
+
+    private static PMap<ContainerId, HeldExecutor> executors(
+            AgentImage image, Optional<HeldTask> before, Optional<HeldTask> after) {
+        return after.or(() -> before)
+                .flatMap(HeldTask::executorKey)
+                .flatMap(image::executor)
+                .map(executor -> image.executors()
+                        .plus(executor.containerId(), executor.using(used(executor.used(), before, after))))
+                .orElse(image.executors());
     }
 
     private static AgentImage change(AgentImage image, Consumer<Draft> change) {
@@ -191,6 +224,7 @@ final class JournalApplier {
         private Resources used;
         private PMap<FrameworkId, PMap<TaskId, HeldTask>> tasks;
         private PMap<ContainerId, HeldTask> containers;
+        private PMap<ContainerId, HeldExecutor> executors;
         private int taskCount;
         private long listWeight;
         private PSet<FrameworkId> shuttingDown;
@@ -209,6 +243,7 @@ final class JournalApplier {
             used = image.used();
             tasks = image.tasks();
             containers = image.containers();
+            executors = image.executors();
             taskCount = image.taskCount();
             listWeight = image.listWeight();
             shuttingDown = image.shuttingDown();
@@ -229,6 +264,7 @@ final class JournalApplier {
                     used,
                     tasks,
                     containers,
+                    executors,
                     taskCount,
                     listWeight,
                     shuttingDown,

@@ -2,6 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
+import io.moorage.api.ContainerId;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
@@ -174,4 +175,12 @@ public sealed interface JournalRecord {
             return Durability.POWER_SAFE;
         }
     }
+
+    /** The current state of an executor. */
+    @TypeName("ExecutorHeld")
+    record ExecutorHeld(HeldExecutor executor) implements JournalRecord {}
+
+    /** An executor has exited, and none of its tasks is active. */
+    @TypeName("ExecutorEnded")
+    record ExecutorEnded(ContainerId containerId) implements JournalRecord {}
 }

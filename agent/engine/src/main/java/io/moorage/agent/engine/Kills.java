@@ -25,8 +25,10 @@ final class Kills {
     private final Timers timers;
     private final Streams streams;
     private final Session session;
+    private final ExecutorLifecycle executors;
 
-    Kills(AgentConfig config, Timers timers, Streams streams, Session session) {
+    Kills(AgentConfig config, Timers timers, Streams streams, Session session, ExecutorLifecycle executors) {
+        this.executors = executors;
         this.config = config;
         this.timers = timers;
         this.streams = streams;
@@ -47,6 +49,10 @@ final class Kills {
 
     /** Begins the end of a live task, or hastens it. */
     void end(Turn turn, HeldTask held, Optional<Duration> gracePeriod) {
+        if (held.hosted()) {
+            executors.kill(turn, held, gracePeriod);
+            return;
+        }
         var before = held.killDeadline();
         if (before.isPresent() && gracePeriod.isEmpty()) {
             return;
@@ -104,6 +110,7 @@ final class Kills {
                     Optional.of(
                             maxGracePeriod.filter(max -> max.compareTo(own) < 0).orElse(own)));
         }
+        turn.image().heldExecutors().forEach(executor -> executors.shutdown(turn, executor.key(), maxGracePeriod));
     }
 
     /** The polite signal again, for a container that has only now come up or was adopted. */
@@ -128,7 +135,7 @@ final class Kills {
     void resume(Turn turn) {
         turn.image()
                 .heldTasks()
-                .filter(HeldTask::live)
+                .filter(held -> held.live() && !held.hosted())
                 .forEach(held ->
                         held.killDeadline().ifPresent(deadline -> timers.set(Purpose.KILL, held.key(), deadline)));
     }

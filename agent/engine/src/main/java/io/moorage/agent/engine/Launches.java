@@ -1,21 +1,19 @@
 package io.moorage.agent.engine;
 
-import io.moorage.api.ContainerId;
-import io.moorage.api.Disk;
-import io.moorage.api.FrameworkId;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
-import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ContainerConfig.MountedVolume;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Starts tasks, each at most once, and only what fits. */
@@ -23,8 +21,12 @@ final class Launches {
     private final AgentConfig config;
     private final Streams streams;
     private final EndedTasks ended;
+    private final ExecutorTasks executorTasks;
+    private final ContainerConfigs containers;
 
-    Launches(AgentConfig config, Streams streams, EndedTasks ended) {
+    Launches(AgentConfig config, Streams streams, EndedTasks ended, ExecutorTasks executorTasks) {
+        this.executorTasks = executorTasks;
+        containers = new ContainerConfigs(config);
         this.config = config;
         this.streams = streams;
         this.ended = ended;
@@ -42,6 +44,13 @@ final class Launches {
                 accepted.add(task.taskId());
             }
         }
+        for (var id : launch.newExecutors()) {
+            var key = new ExecutorKey(launch.frameworkId(), id);
+            if (turn.image().executor(key).isEmpty()) {
+                // All its tasks were rejected, so the master must free what it allocated to the executor.
+                session.correct(turn, new ToMaster.ExecutorExited(key, new ExitStatus.Unknown()));
+            }
+        }
         if (!accepted.isEmpty()) {
             session.send(turn, new ToMaster.LaunchAccepted(launch.frameworkId(), accepted));
         }
@@ -50,7 +59,7 @@ final class Launches {
     /** Starts a task, or says why not; returns whether it will run. */
     private boolean start(Turn turn, Session session, ToAgent.Launch launch, TaskInfo task) {
         var key = new TaskKey(launch.frameworkId(), task.taskId());
-        var once = saidOnce(turn, session, key, task);
+        var once = saidOnce(turn, session, key, task).or(() -> executorRefusal(turn, launch, task));
         if (once.isPresent()) {
             var status = Statuses.dropped(
                     turn,
@@ -64,14 +73,24 @@ final class Launches {
                             List.of(new ToMaster.StatusUpdate(launch.frameworkId(), status, TaskState.TASK_DROPPED))));
             return false;
         }
-        var lack = lack(turn, launch.agentVersion(), task);
+        var lack = lack(
+                turn,
+                launch.agentVersion(),
+                task,
+                newExecutor(turn, launch, task)
+                        .map(info -> info.resources().plus(task.resources()))
+                        .orElse(task.resources()));
         if (lack.isPresent()) {
             var status = Statuses.dropped(turn, task.taskId(), StatusReason.INVALID_OFFERS, lack.orElseThrow(), true);
             turn.journal(new JournalRecord.LaunchRefused(launch.frameworkId(), task, status));
             streams.sendHead(turn, session, key);
             return false;
         }
-        var container = container(turn, launch.frameworkId(), task);
+        if (task.executor().isPresent()) {
+            startInExecutor(turn, launch, task);
+            return true;
+        }
+        var container = containers.ofTask(turn, launch.frameworkId(), task);
         turn.journal(new JournalRecord.LaunchAccepted(container, launch.terms()));
         turn.order(new AgentOutput.Launch(container));
         return true;
@@ -111,7 +130,10 @@ final class Launches {
                     "Cannot launch task '%s': this agent has reached its task limit (%d)."
                             .formatted(task, config.tasksMax())));
         }
-        if (turn.image().listWeight() + ListWeight.of(info) > ListWeight.MAX) {
+        if (turn.image().listWeight()
+                        + ListWeight.of(info)
+                        + info.executor().map(ListWeight::of).orElse(0L)
+                > ListWeight.MAX) {
             return Optional.of(new Refusal(
                     StatusReason.INVALID_OFFERS,
                     "Cannot launch task '%s': the task list of this agent would exceed its size limit of %d bytes."
@@ -120,7 +142,7 @@ final class Launches {
         return Optional.empty();
     }
 
-    private Optional<String> lack(Turn turn, long agentVersion, TaskInfo task) {
+    private Optional<String> lack(Turn turn, long agentVersion, TaskInfo task, Resources needed) {
         var image = turn.image();
         var id = task.taskId().value();
         if (!turn.agentId().equals(Optional.of(task.agentId()))) {
@@ -132,40 +154,42 @@ final class Launches {
                     "Cannot launch task '%s': the agent resources changed after the offer was made (version %d, now %d). Wait for a new offer."
                             .formatted(id, agentVersion, image.agentVersion()));
         }
-        return Capacity.lack(image.total(), image.used(), task.resources())
+        return Capacity.lack(image.total(), image.used(), needed)
                 .map(lack -> "Cannot launch task '%s': %s. Wait for another offer.".formatted(id, lack));
     }
 
-    private ContainerConfig container(Turn turn, FrameworkId frameworkId, TaskInfo task) {
-        var containerId = new ContainerId(turn.entropy().uuid());
-        var sandbox = SandboxLayout.sandbox(
-                config.workDir(), turn.agentId().orElseThrow(), frameworkId, task.taskId(), containerId);
-        return new ContainerConfig(
-                containerId,
-                frameworkId,
-                task,
-                sandbox,
-                volumes(task),
-                environment(turn, frameworkId, task, sandbox),
-                turn.entropy().token());
+    private void startInExecutor(Turn turn, ToAgent.Launch launch, TaskInfo task) {
+        if (newExecutor(turn, launch, task).isPresent()) {
+            var container = containers.ofExecutor(turn, launch, task);
+            turn.journal(new JournalRecord.ExecutorHeld(HeldExecutor.launched(container, launch.terms())));
+            turn.order(new AgentOutput.Launch(container));
+        }
+        var shared = executor(turn, launch, task).orElseThrow().container();
+        turn.journal(new JournalRecord.LaunchAccepted(
+                shared.withEnvironment(new TreeMap<>()).withTask(task), launch.terms()));
+        executorTasks.launch(turn, executor(turn, launch, task).orElseThrow(), List.of(task));
     }
 
-    private List<MountedVolume> volumes(TaskInfo task) {
-        return task.resources().persistentVolumes().special().stream()
-                .map(volume -> new MountedVolume(
-                        VolumeLayout.path(config.workDir(), volume.kind()),
-                        volume.kind().disk().flatMap(Disk::volume).orElseThrow().containerPath()))
-                .toList();
+    /** Rejects a task whose executor has exited since the offer: the master allocated nothing to a new one. */
+    private static Optional<Refusal> executorRefusal(Turn turn, ToAgent.Launch launch, TaskInfo task) {
+        return task.executor()
+                .filter(info -> !executor(turn, launch, task)
+                        .map(running ->
+                                running.stop().isEmpty() && running.info().equals(info))
+                        .orElseGet(() -> launch.newExecutors().contains(info.executorId())))
+                .map(info -> new Refusal(
+                        StatusReason.EXECUTOR_TERMINATED,
+                        "Cannot launch task '%s': executor '%s' is terminating. Launch the task again."
+                                .formatted(
+                                        task.taskId().value(), info.executorId().value())));
     }
 
-    /** The operator's, then ours, then the task's own, which wins; nothing of the agent's own environment. */
-    private SortedMap<String, String> environment(Turn turn, FrameworkId frameworkId, TaskInfo task, String sandbox) {
-        var environment = new TreeMap<>(config.environment());
-        environment.put("MESOS_SANDBOX", sandbox);
-        environment.put("MESOS_TASK_ID", task.taskId().value());
-        environment.put("MESOS_AGENT_ID", turn.agentId().orElseThrow().value());
-        environment.put("MESOS_FRAMEWORK_ID", frameworkId.value());
-        environment.putAll(task.command().environment());
-        return environment;
+    private static Optional<HeldExecutor> executor(Turn turn, ToAgent.Launch launch, TaskInfo task) {
+        return task.executor()
+                .flatMap(info -> turn.image().executor(new ExecutorKey(launch.frameworkId(), info.executorId())));
+    }
+
+    private static Optional<ExecutorInfo> newExecutor(Turn turn, ToAgent.Launch launch, TaskInfo task) {
+        return task.executor().filter(info -> executor(turn, launch, task).isEmpty());
     }
 }

@@ -56,7 +56,9 @@ final class Leaving {
 
     /** An agent that is gone ends once nothing of it runs. */
     void stopAtLast(Turn turn) {
-        if (turn.image().gone() && turn.image().heldTasks().noneMatch(HeldTask::live)) {
+        if (turn.image().gone()
+                && turn.image().executors().isEmpty()
+                && turn.image().heldTasks().noneMatch(HeldTask::live)) {
             turn.order(new AgentOutput.Stop(GONE));
         }
     }

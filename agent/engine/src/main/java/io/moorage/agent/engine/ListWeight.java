@@ -1,5 +1,7 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.TaskInfo;
 import io.moorage.link.LinkProtocol;
 import java.nio.charset.StandardCharsets;
@@ -19,19 +21,35 @@ final class ListWeight {
     private ListWeight() {}
 
     static long of(TaskInfo task) {
-        var command = task.command();
+
         return FIXED
                 + bytes(task.taskId().value())
                 + bytes(task.name())
                 + bytes(task.resources().toString()) * 2
-                + bytes(command.value())
-                + bytes(command.arguments())
-                + bytes(command.environment())
+                + bytes(task.command())
+                + task.data().length()
+                + task.executor().map(ListWeight::of).orElse(0L)
                 + bytes(task.labels())
                 + task.discovery().map(discovery -> bytes(discovery.toString())).orElse(0L)
                 + task.container().map(container -> bytes(container.toString())).orElse(0L)
-                + task.healthCheck().map(check -> bytes(check.toString())).orElse(0L)
+                + task.healthChecks().stream()
+                        .mapToLong(check -> bytes(check.toString()))
+                        .sum()
                 + task.check().map(check -> bytes(check.toString())).orElse(0L);
+    }
+
+    static long of(ExecutorInfo executor) {
+        return FIXED + bytes(executor.toString()) * 2 + executor.data().length();
+    }
+
+    private static long bytes(CommandInfo command) {
+        return bytes(command.value())
+                + bytes(command.arguments())
+                + bytes(command.environment())
+                + command.user().map(ListWeight::bytes).orElse(0L)
+                + command.uris().stream()
+                        .mapToLong(uri -> bytes(uri.toString()))
+                        .sum();
     }
 
     private static long bytes(Map<String, String> texts) {

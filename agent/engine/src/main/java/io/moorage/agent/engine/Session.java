@@ -3,10 +3,13 @@ package io.moorage.agent.engine;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Epoch;
+import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.link.LinkProtocol;
+import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,6 +26,7 @@ final class Session {
         REGISTERED
     }
 
+    private final List<ToMaster> corrections = new ArrayList<>();
     private AgentInfo info;
     private Phase phase = Phase.CLOSED;
     private OptionalLong linkId = OptionalLong.empty();
@@ -123,6 +127,7 @@ final class Session {
     }
 
     private void list(Turn turn, String bootId) {
+        corrections.clear();
         var image = turn.image();
         send(
                 turn,
@@ -142,6 +147,12 @@ final class Session {
                                                 held.state(),
                                                 held.terms().role(),
                                                 Statuses.standing(turn, held))))
+                                .toList(),
+                        image.heldExecutors().stream()
+                                .map(executor -> new RunningExecutor(
+                                        executor.key().frameworkId(),
+                                        executor.terms().role().orElse(Role.DEFAULT),
+                                        executor.info()))
                                 .toList()));
     }
 
@@ -168,6 +179,16 @@ final class Session {
             return false;
         }
         phase = Phase.REGISTERED;
+        corrections.forEach(correction -> send(turn, correction));
         return true;
+    }
+
+    /** Reports a change to the registered state. Without a connection, the next registration includes the change. */
+    void correct(Turn turn, ToMaster message) {
+        if (phase == Phase.REGISTERED) {
+            send(turn, message);
+        } else if (phase == Phase.LISTED) {
+            corrections.add(message);
+        }
     }
 }

@@ -2,7 +2,9 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.ExecutorReport;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
@@ -50,7 +52,8 @@ final class Statuses {
                         held.healthy(),
                         Optional.empty(),
                         container(turn, held),
-                        held.check()));
+                        held.check(),
+                        report(held)));
     }
 
     static TaskStatus health(Turn turn, HeldTask held, boolean healthy, String message) {
@@ -205,17 +208,23 @@ final class Statuses {
                 state,
                 source,
                 reason,
-                message.length() > MESSAGE_CHARS_MAX ? message.substring(0, MESSAGE_CHARS_MAX) : message,
+                shortened(message),
                 turn.agentId(),
                 turn.now(),
                 Optional.of(new StatusUuid(turn.entropy().uuid())),
                 held.healthy(),
                 Optional.empty(),
                 container(turn, held),
-                held.task().flatMap(TaskInfo::check).map(CheckStatus::none));
+                held.task().flatMap(TaskInfo::check).map(CheckStatus::none),
+                report(held));
     }
 
     private static Optional<ContainerStatus> container(Turn turn, HeldTask held) {
+        var executor = held.container().map(config -> turn.image().executors().get(config.containerId()));
+        if (executor.isPresent()) {
+            return executor.map(owner -> new ContainerStatus(
+                    owner.containerId(), owner.ip().isEmpty() ? turn.ip() : owner.ip(), owner.pid()));
+        }
         return held.container()
                 .map(config -> new ContainerStatus(
                         config.containerId(),
@@ -237,6 +246,53 @@ final class Statuses {
                 healthy,
                 exit,
                 status.container(),
-                check);
+                check,
+                status.executor());
+    }
+
+    /** Completes the status that a custom executor reported. */
+    static TaskStatus reported(Turn turn, HeldTask held, TaskStatus status) {
+        var outcome = switch (status.state()) {
+            case TASK_KILLED -> killed(turn, held, StatusSource.EXECUTOR, status.reason(), "");
+            case TASK_KILLING -> killing(turn, held);
+            default -> status;
+        };
+        return new TaskStatus(
+                held.taskId(),
+                outcome.state(),
+                StatusSource.EXECUTOR,
+                outcome.reason().or(status::reason),
+                shortened(status.message()),
+                turn.agentId(),
+                turn.now(),
+                status.uuid(),
+                status.healthy(),
+                Optional.empty(),
+                container(turn, held),
+                status.check(),
+                status.executor().or(() -> report(held)));
+    }
+
+    /** Returns the terminal status of a task whose executor cannot report one. */
+    static TaskStatus orphaned(Turn turn, HeldTask held, StatusReason reason, String message) {
+        if (held.killDeadline().isPresent()) {
+            return killed(turn, held, StatusSource.AGENT, Optional.of(reason), message);
+        }
+        boolean aware =
+                held.terms().framework().map(FrameworkInfo::partitionAware).orElse(true);
+        var state = switch (reason) {
+            case EXECUTOR_REREGISTRATION_TIMEOUT -> aware ? TaskState.TASK_GONE : TaskState.TASK_LOST;
+            case AGENT_RESTARTED -> aware ? TaskState.TASK_DROPPED : TaskState.TASK_LOST;
+            default -> TaskState.TASK_FAILED;
+        };
+        return status(turn, held, state, StatusSource.AGENT, Optional.of(reason), message);
+    }
+
+    private static Optional<ExecutorReport> report(HeldTask held) {
+        return held.executorKey().map(key -> ExecutorReport.of(key.executorId()));
+    }
+
+    private static String shortened(String message) {
+        return message.length() > MESSAGE_CHARS_MAX ? message.substring(0, MESSAGE_CHARS_MAX) : message;
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.agent.engine;
 
 import io.moorage.agent.engine.Timers.Purpose;
+import io.moorage.api.ExecutorReport;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskStatus;
@@ -76,9 +77,21 @@ final class Streams {
                 repeatAfter(turn, held.key(), RESEND_FIRST);
             }
         });
-        for (int from = 0; from < updates.size(); from += LinkProtocol.UPDATES_MAX) {
-            int to = Math.min(updates.size(), from + LinkProtocol.UPDATES_MAX);
-            session.send(turn, new ToMaster.StatusUpdates(updates.subList(from, to)));
+        int from = 0;
+        long bytes = 0;
+        for (int to = 1; to <= updates.size(); to++) {
+            bytes += updates.get(to - 1)
+                    .status()
+                    .executor()
+                    .map(ExecutorReport::sizeBytes)
+                    .orElse(0L);
+            if (to == updates.size()
+                    || to - from == LinkProtocol.UPDATES_MAX
+                    || bytes > LinkProtocol.FRAME_BYTES_MAX / 4) {
+                session.send(turn, new ToMaster.StatusUpdates(updates.subList(from, to)));
+                from = to;
+                bytes = 0;
+            }
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 final class Timers {
     /** What a timer is for. */
     enum Purpose {
+        /** An executor must have subscribed or exited; the key holds its container ID. */
+        EXECUTOR,
         RESEND,
         KILL,
         /** It has run for as long as it may. */

@@ -213,6 +213,9 @@ final class EngineHarness {
                 Stream.of("recover" + recover.known().size());
             case AgentOutput.WatchHealth watch -> Stream.of("watch");
             case AgentOutput.UnwatchHealth unwatch -> Stream.of("unwatch");
+            case AgentOutput.ToExecutor to ->
+                Stream.of("executor:" + to.event().getClass().getSimpleName());
+            case AgentOutput.Grow grow -> Stream.of("grow");
             case AgentOutput.Stop stop -> Stream.of("stop");
             case AgentOutput.Note note -> Stream.of("note");
         };

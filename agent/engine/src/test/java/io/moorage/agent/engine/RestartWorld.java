@@ -276,6 +276,8 @@ final class RestartWorld {
             case AgentOutput.Send send -> hear(send.message());
             case AgentOutput.CloseLink close -> linked = linked && close.linkId() != link;
             case AgentOutput.WatchHealth watch -> {}
+            case AgentOutput.ToExecutor to -> {}
+            case AgentOutput.Grow grow -> {}
             case AgentOutput.UnwatchHealth unwatch -> {}
             case AgentOutput.Note note -> {}
             case AgentOutput.Stop stop -> throw new AssertionError(stop.sentence());

@@ -38,14 +38,7 @@ public final class CappedContainerizer implements Containerizer {
 
     @Override
     public void launch(ContainerConfig config) {
-        runtime.launch(new ContainerConfig(
-                config.containerId(),
-                config.frameworkId(),
-                capped(config.task()),
-                config.sandbox(),
-                config.volumes(),
-                config.environment(),
-                config.token()));
+        runtime.launch(config.withTask(capped(config.task())));
     }
 
     private static TaskInfo capped(TaskInfo task) {
@@ -68,5 +61,10 @@ public final class CappedContainerizer implements Containerizer {
     @Override
     public void close() {
         runtime.close();
+    }
+
+    @Override
+    public void grow(ContainerConfig grown, Runnable done) {
+        runtime.grow(grown.withTask(capped(grown.task())), done);
     }
 }

@@ -68,6 +68,10 @@ public final class IsolatorChain {
         each("isolate", isolator -> isolator.isolate(containerId, pid));
     }
 
+    public void grow(ContainerId containerId, Limits limits) {
+        each("grow", isolator -> isolator.grow(containerId, limits));
+    }
+
     /** Returns the container's pids from the first isolator that tracks them. */
     public Optional<List<Long>> processes(ContainerId containerId) {
         var found = new ArrayList<List<Long>>(1);

@@ -52,4 +52,14 @@ public record ContainerConfig(
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
     }
+
+    /** Returns this container with another description of its program and resources. */
+    public ContainerConfig withTask(TaskInfo other) {
+        return new ContainerConfig(containerId, frameworkId, other, sandbox, volumes, environment, token);
+    }
+
+    /** Returns this container with another environment. */
+    public ContainerConfig withEnvironment(SortedMap<String, String> other) {
+        return new ContainerConfig(containerId, frameworkId, task, sandbox, volumes, other, token);
+    }
 }

@@ -37,6 +37,15 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
     /** Launches a container and reports {@link ContainerEvent.Started} or {@link ContainerEvent.Failed}. */
     void launch(ContainerConfig config);
 
+    /**
+     * Raises the limits of a running executor's container to the resources in {@code config}. Must not block.
+     *
+     * @param done to be run once, on any thread, also after a failure; the executor receives its next task only then
+     */
+    default void grow(ContainerConfig config, Runnable done) {
+        done.run();
+    }
+
     /** Sends a signal to all processes of the container. Signalling a terminated container is not an error. */
     void signal(ContainerId containerId, int signal);
 

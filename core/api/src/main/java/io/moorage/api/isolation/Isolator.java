@@ -44,6 +44,9 @@ public interface Isolator extends ExtensionPoint {
      */
     default void isolate(ContainerId containerId, long pid) {}
 
+    /** Raises the limits of a running executor's container. May block briefly; an exception is logged. */
+    default void grow(ContainerId containerId, Limits limits) {}
+
     /**
      * Returns the pids of all live processes of the container, or no value if this isolator does not track them. Called
      * repeatedly during the kill grace period.

@@ -2,6 +2,8 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkInfo;
@@ -12,6 +14,7 @@ import io.moorage.api.Role;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
@@ -190,6 +193,23 @@ public sealed interface SchedulerCall {
     record Launch(List<TaskInfo> tasks) implements Operation {
         public Launch {
             tasks = List.copyOf(tasks);
+        }
+    }
+
+    /** Shuts down an executor and its tasks. Ignored if the executor is unknown or its agent is disconnected. */
+    @TypeName("ShutdownExecutor")
+    @Compatible("Only used by schedulers that launch executors.")
+    record ShutdownExecutor(AgentId agentId, ExecutorId executorId) implements SchedulerCall {}
+
+    /** Sends bytes to an executor. Delivery is not guaranteed. */
+    @TypeName("MessageExecutor")
+    @Compatible("Only used by schedulers that launch executors.")
+    record MessageExecutor(AgentId agentId, ExecutorId executorId, Blob data) implements SchedulerCall {
+        public MessageExecutor {
+            if (data.length() > ExecutorInfo.MESSAGE_BYTES_MAX) {
+                throw new IllegalArgumentException("A message must have at most %d bytes; got %d."
+                        .formatted(ExecutorInfo.MESSAGE_BYTES_MAX, data.length()));
+            }
         }
     }
 }

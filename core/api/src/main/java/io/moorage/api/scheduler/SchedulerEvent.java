@@ -1,6 +1,9 @@
 package io.moorage.api.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.InverseOffer;
@@ -8,6 +11,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.OperationStatus;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.util.List;
 
@@ -102,4 +106,14 @@ public sealed interface SchedulerEvent {
     @SuppressWarnings("AvoidCommonTypeNames") // Mesos' own name for this event
     @TypeName("Error")
     record Error(String message) implements SchedulerEvent {}
+
+    /** Bytes from a custom executor that this scheduler launched. Delivery is not guaranteed. */
+    @TypeName("ExecutorMessage")
+    @Compatible("Only used by schedulers that launch executors.")
+    record ExecutorMessage(AgentId agentId, ExecutorId executorId, Blob data) implements SchedulerEvent {}
+
+    /** A custom executor that this scheduler launched has exited. Delivery is not guaranteed. */
+    @TypeName("ExecutorExited")
+    @Compatible("Only used by schedulers that launch executors.")
+    record ExecutorExited(AgentId agentId, ExecutorId executorId, ExitStatus exit) implements SchedulerEvent {}
 }

@@ -18,7 +18,14 @@ import java.util.Optional;
  * @param at when it came to be as it is; empty if it has not been heard of
  */
 public record PlacedTask(
-        String id, String frameworkId, String framework, String agentId, String host, String state, String at) {
+        String id,
+        String frameworkId,
+        String framework,
+        String agentId,
+        String host,
+        String state,
+        String at,
+        String executorId) {
 
     /** All that the agents have now. */
     public static List<PlacedTask> live(MasterClient master) {
@@ -40,7 +47,8 @@ public record PlacedTask(
                         agent.path("id").asText(),
                         agent.path("hostname").asText(),
                         word(task.path("state").asText()),
-                        task.path("at").asText("")));
+                        task.path("at").asText(""),
+                        task.path("executorId").asText("")));
             }
         }
         return tasks;
@@ -59,13 +67,14 @@ public record PlacedTask(
                                 task.path("slave_id").asText(),
                                 "",
                                 word(task.path("state").asText()),
-                                ""))
+                                "",
+                                task.path("executor_id").asText("")))
                 : Optional.empty();
     }
 
     /** Of a framework that keeps a record of its own. */
     public static PlacedTask ended(String id, String frameworkId, String agentId, String state) {
-        return new PlacedTask(id, frameworkId, frameworkId, agentId, "", state, "");
+        return new PlacedTask(id, frameworkId, frameworkId, agentId, "", state, "", "");
     }
 
     public ObjectNode json() {
@@ -76,7 +85,8 @@ public record PlacedTask(
                 .put("agentId", agentId)
                 .put("host", host)
                 .put("state", state)
-                .put("at", at);
+                .put("at", at)
+                .put("executorId", executorId);
     }
 
     private static String word(String state) {

@@ -46,6 +46,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.state.ResourceUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -144,6 +145,8 @@ final class FollowedChanges {
                     taskEnded(before, c.agentId(), c.task());
                 }
             }
+            case LiveChange.ExecutorAdded c -> executorAdded(c, after);
+            case LiveChange.ExecutorRemoved c -> executorRemoved(before, c);
             case TaskForgotten c -> taskEnded(before, c.agentId(), c.task());
             case AgentNominated c -> nominations.keep(agents.slot(c.agentId()), c.role());
             case NominationEnded c -> nominationEnded(agents.slot(c.agentId()));
@@ -159,6 +162,15 @@ final class FollowedChanges {
 
     /** What its tasks hold of reservations is not held any more. */
     private void forgetHeld(ClusterState before, LiveFramework framework) {
+        for (var agent : before.agents()) {
+            for (var executor : agent.executorsOf(framework.id())) {
+                accounts.holdBeside(
+                        claimants.find(framework.id(), executor.role()),
+                        agent.id(),
+                        executor.info().resources(),
+                        -1);
+            }
+        }
         framework
                 .tasks()
                 .forEach((taskId, agentId) -> before.agent(agentId)
@@ -177,7 +189,7 @@ final class FollowedChanges {
                 count(agent, -1);
             }
             accounts.reserved().has(agent.info().resources(), -1);
-            agent.tasks().values().forEach(this::uncharge);
+            agent.uses().forEach(use -> uncharge(agent.id(), use));
             if (!agent.info().isLike(change.info())) {
                 filters.forgetAgent(agent.slot());
             }
@@ -222,7 +234,7 @@ final class FollowedChanges {
         }
         accounts.reserved().has(agent.info().resources(), -1);
         agents.roomGrew();
-        agent.tasks().values().forEach(this::uncharge);
+        agent.uses().forEach(use -> uncharge(agent.id(), use));
         filters.forgetAgent(agent.slot());
         agents.remove(agent.id(), agent.slot());
         eligibility.remove(agent.slot());
@@ -253,13 +265,10 @@ final class FollowedChanges {
     }
 
     /** What it held is free, though its framework may be over and hold nothing. */
-    private void uncharge(LiveTask task) {
-        if (task.latest().terminal()) {
-            return;
-        }
-        int claimant = claimants.find(task.key().frameworkId(), task.role());
+    private void uncharge(AgentId agentId, ResourceUse use) {
+        int claimant = claimants.find(use.frameworkId(), use.role());
         if (claimant >= 0) {
-            accounts.hold(claimant, task.agentId(), task.info().resources(), -1);
+            accounts.hold(claimant, agentId, use.resources(), -1);
         }
         agents.roomGrew();
     }
@@ -274,7 +283,9 @@ final class FollowedChanges {
 
     private void taskEnded(ClusterState before, AgentId agentId, TaskKey key) {
         before.agent(agentId).map(agent -> agent.tasks().get(key)).ifPresent(task -> {
-            uncharge(task);
+            if (!task.latest().terminal()) {
+                uncharge(agentId, ResourceUse.of(task));
+            }
             agents.tasksChanged(agents.slot(agentId));
         });
     }
@@ -437,5 +448,20 @@ final class FollowedChanges {
         if (slot >= 0 && claimant >= 0) {
             filters.set(slot, claimant, change.refused(), change.until());
         }
+    }
+
+    private void executorAdded(LiveChange.ExecutorAdded change, ClusterState after) {
+        var use = ResourceUse.of(change.executor());
+        charge(after, use.frameworkId(), use.role(), change.agentId(), use.resources());
+        agents.tasksChanged(agents.slot(change.agentId()));
+    }
+
+    private void executorRemoved(ClusterState before, LiveChange.ExecutorRemoved change) {
+        before.agent(change.agentId())
+                .map(agent -> agent.executors().get(change.executor()))
+                .ifPresent(executor -> {
+                    uncharge(change.agentId(), ResourceUse.of(executor));
+                    agents.tasksChanged(agents.slot(change.agentId()));
+                });
     }
 }

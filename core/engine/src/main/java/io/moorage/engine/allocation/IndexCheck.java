@@ -71,10 +71,9 @@ final class IndexCheck {
         var counted = new ReservedTable(index.dimensions());
         for (var agent : state.agents()) {
             counted.has(agent.info().resources(), 1);
-            agent.tasks().values().stream()
-                    .filter(task ->
-                            !task.latest().terminal() && alive(task.key().frameworkId()))
-                    .forEach(task -> counted.holds(task.role(), task.info().resources(), 1));
+            agent.uses().stream()
+                    .filter(use -> alive(use.frameworkId()))
+                    .forEach(use -> counted.holds(use.role(), use.resources(), 1));
         }
         state.live().offers().all().forEach(offer -> counted.holds(offer.role(), offer.resources(), 1));
         if (!counted.toString().equals(index.accounts().reserved().toString())) {
@@ -139,13 +138,8 @@ final class IndexCheck {
     private void claimants() {
         Map<Claimant, long[]> held = new HashMap<>();
         for (var agent : state.agents()) {
-            for (var task : agent.tasks().values()) {
-                if (!task.latest().terminal()) {
-                    hold(
-                            held,
-                            new Claimant(task.key().frameworkId(), task.role()),
-                            task.info().resources());
-                }
+            for (var use : agent.uses()) {
+                hold(held, new Claimant(use.frameworkId(), use.role()), use.resources());
             }
         }
         state.live()

@@ -3,6 +3,7 @@ package io.moorage.engine.change;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOfferStatus;
@@ -16,6 +17,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToMaster.ReportedTask;
 import java.time.Instant;
 import java.util.Collections;
@@ -217,4 +219,12 @@ public sealed interface LiveChange extends Change {
     /** The agent is everybody's again. */
     @TypeName("NominationEnded")
     record NominationEnded(AgentId agentId) implements LiveChange {}
+
+    /** An executor was launched, or reported by a registering agent. */
+    @TypeName("ExecutorAdded")
+    record ExecutorAdded(AgentId agentId, RunningExecutor executor) implements LiveChange {}
+
+    /** An executor no longer holds resources. */
+    @TypeName("ExecutorRemoved")
+    record ExecutorRemoved(AgentId agentId, ExecutorKey executor) implements LiveChange {}
 }

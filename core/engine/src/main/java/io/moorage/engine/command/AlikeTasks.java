@@ -12,20 +12,20 @@ final class AlikeTasks {
 
     /** The same task, of parts of the one before. */
     TaskInfo of(TaskInfo task) {
-        var kept = last.map(before -> new TaskInfo(
-                        task.taskId(),
-                        same(before.name(), task.name()),
-                        task.agentId(),
-                        same(before.resources(), task.resources()),
-                        same(before.command(), task.command()),
-                        same(before.container(), task.container()),
-                        same(before.healthCheck(), task.healthCheck()),
-                        same(before.killGracePeriod(), task.killGracePeriod()),
-                        same(before.labels(), task.labels()),
-                        same(before.discovery(), task.discovery()),
-                        same(before.maxCompletionTime(), task.maxCompletionTime()),
-                        same(before.check(), task.check()),
-                        same(before.limits(), task.limits())))
+        var kept = last.map(before -> task.toBuilder()
+                        .name(same(before.name(), task.name()))
+                        .resources(same(before.resources(), task.resources()))
+                        .command(same(before.command(), task.command()))
+                        .container(same(before.container(), task.container()))
+                        .healthChecks(same(before.healthChecks(), task.healthChecks()))
+                        .killGracePeriod(same(before.killGracePeriod(), task.killGracePeriod()))
+                        .labels(same(before.labels(), task.labels()))
+                        .discovery(same(before.discovery(), task.discovery()))
+                        .maxCompletionTime(same(before.maxCompletionTime(), task.maxCompletionTime()))
+                        .check(same(before.check(), task.check()))
+                        .limits(same(before.limits(), task.limits()))
+                        .executor(same(before.executor(), task.executor()))
+                        .build())
                 .orElse(task);
         last = Optional.of(kept);
         return kept;

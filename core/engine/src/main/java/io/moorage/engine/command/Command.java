@@ -1,8 +1,11 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.MachineId;
@@ -25,6 +28,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,6 +56,22 @@ public sealed interface Command {
 
     /** A registered agent has launches in its journal. */
     record AgentAcceptedLaunch(AgentId agentId, long session, ToMaster.LaunchAccepted accepted) implements Command {}
+
+    /** An executor on a registered agent has exited. */
+    record ExecutorExited(AgentId agentId, long session, ExecutorKey executor, ExitStatus exit) implements Command {
+        public ExecutorExited {
+            Objects.requireNonNull(executor);
+            Objects.requireNonNull(exit);
+        }
+    }
+
+    /** An executor on a registered agent sent a message to its scheduler. */
+    record ExecutorMessage(AgentId agentId, long session, ExecutorKey executor, Blob data) implements Command {
+        public ExecutorMessage {
+            Objects.requireNonNull(executor);
+            Objects.requireNonNull(data);
+        }
+    }
 
     /** A registered agent has no task of the framework left. */
     record AgentShutDownFramework(AgentId agentId, long session, FrameworkId frameworkId) implements Command {}

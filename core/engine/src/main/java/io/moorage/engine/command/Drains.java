@@ -13,8 +13,10 @@ final class Drains {
     private Drains() {}
 
     static Result.Outcome settle(View view, AgentId id, Instant now) {
-        var agent =
-                view.agent(id).filter(live -> live.connected() && live.tasks().isEmpty());
+        var agent = view.agent(id)
+                .filter(live -> live.connected()
+                        && live.tasks().isEmpty()
+                        && live.executors().isEmpty());
         var drain =
                 view.decided().agent(id).filter(admitted -> admitted.draining()).flatMap(admitted -> admitted.drain());
         if (agent.isEmpty() || drain.isEmpty()) {

@@ -113,6 +113,8 @@ public final class Handlers {
             case RegisterAgent c -> accept(parts, registerAgent.handle(view, c, now));
             case AgentLinkClosed c -> accept(parts, agentLinkClosed.handle(view, c, now));
             case AgentUpdates c -> accept(parts, agentUpdates.handle(view, c, now));
+            case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
+            case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
             case AgentAcceptedLaunch c -> accept(parts, agentAcceptedLaunch.handle(view, c, now));
             case AgentShutDownFramework c -> accept(parts, agentShutDownFramework.handle(view, c, now));
             case SubscribePlugin c -> accept(parts, subscribePlugin.handle(view, c, now));

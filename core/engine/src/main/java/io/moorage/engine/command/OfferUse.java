@@ -15,6 +15,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.Operation;
+import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.engine.effect.Effect.SendToAgent;
 import io.moorage.engine.state.LiveAgent;
@@ -42,6 +43,7 @@ final class OfferUse {
     private final LiveAgent agent;
     private final Map<TaskId, String> faults;
     private final Instant now;
+    private final ExecutorLaunches executors;
     private final Map<TaskId, AgentId> tasks;
     private final List<TaskInfo> launched = new ArrayList<>();
     private final Set<TaskId> taken = new HashSet<>();
@@ -69,6 +71,7 @@ final class OfferUse {
         tasks = view.live().framework(frameworkId).map(LiveFramework::tasks).orElse(HashTreePMap.empty());
         total = agent.info().resources();
         left = offered;
+        executors = new ExecutorLaunches(agent, frameworkId, role);
     }
 
     void apply(List<Operation> operations, TaskValidation validation, AlikeTasks alike) {
@@ -83,10 +86,20 @@ final class OfferUse {
         }
         if (!launched.isEmpty()) {
             var held = Resources.sum(launched.stream().map(TaskInfo::resources).toList());
+            executors
+                    .added()
+                    .values()
+                    .forEach(executor -> draft.change(new LiveChange.ExecutorAdded(agent.id(), executor)));
             draft.change(new TasksLaunched(frameworkId, role, agent.id(), launched, held));
             var terms = LaunchTerms.of(role, framework());
             draft.effect(new SendToAgent(
-                    agent.session(), new ToAgent.Launch(frameworkId, agent.agentVersion(), launched, terms)));
+                    agent.session(),
+                    new ToAgent.Launch(
+                            frameworkId,
+                            agent.agentVersion(),
+                            launched,
+                            terms,
+                            List.copyOf(executors.added().keySet()))));
         }
     }
 
@@ -149,9 +162,11 @@ final class OfferUse {
                                 .isPresent());
         var wrong = Optional.ofNullable(faults.get(task.taskId()))
                 .or(() -> validation.problem(task, agent.id(), isTaken, left))
+                .or(() -> executors.problem(task, left))
                 .or(() -> view.capabilities().launchProblem(task, LaunchTerms.of(role, framework()), agent.info()));
         if (wrong.isEmpty()) {
             left = left.beside(task.resources());
+            task.executor().ifPresent(executor -> left = left.beside(executors.add(executor)));
             launched.add(alike.of(task));
             return;
         }

@@ -21,6 +21,7 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.link.ToMaster.ReportedTask;
@@ -28,6 +29,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Admits an agent, or takes it back. Its list of tasks wins: what we place there and the list lacks is over; what the list has
@@ -78,6 +80,7 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
                 command.session(),
                 register.agentVersion(),
                 register.tasks()));
+        ExecutorHandler.registered(view, draft, id, register.executors());
         draft.effect(new BindAgentLink(command.session(), id));
         if (!converted.equals(register.converted())) {
             draft.effect(new SendToAgent(command.session(), new ToAgent.Converted(converted)));
@@ -245,8 +248,9 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
     }
 
     private static void endTasksOfEndedFrameworks(View view, Result.Draft draft, RegisterAgent command) {
-        command.register().tasks().stream()
-                .map(ReportedTask::frameworkId)
+        Stream.concat(
+                        command.register().tasks().stream().map(ReportedTask::frameworkId),
+                        command.register().executors().stream().map(RunningExecutor::frameworkId))
                 .distinct()
                 .filter(frameworkId -> view.framework(frameworkId).isEmpty())
                 .forEach(frameworkId ->

@@ -1,5 +1,6 @@
 package io.moorage.engine.command;
 
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.InverseOfferStatus;
 import io.moorage.api.PluginId;
@@ -25,6 +26,7 @@ import io.moorage.api.scheduler.SchedulerCall.Suppress;
 import io.moorage.api.scheduler.SchedulerCall.UpdateFramework;
 import io.moorage.engine.change.LiveChange.AskedAgain;
 import io.moorage.engine.effect.Effect;
+import io.moorage.link.ToAgent;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +65,15 @@ final class SchedulerCallHandler {
             case Suppress c -> suppression.suppress(view, frameworkId, c);
             case Revive c -> suppression.revive(view, frameworkId, c);
             case UpdateFramework c -> updateFramework.handle(view, frameworkId, c);
+            case SchedulerCall.ShutdownExecutor c ->
+                ExecutorHandler.forward(
+                        view, c.agentId(), new ExecutorKey(frameworkId, c.executorId()), ToAgent.ShutdownExecutor::new);
+            case SchedulerCall.MessageExecutor c ->
+                ExecutorHandler.forward(
+                        view,
+                        c.agentId(),
+                        new ExecutorKey(frameworkId, c.executorId()),
+                        key -> new ToAgent.MessageExecutor(key, c.data()));
             case Kill c -> kill.handle(view, frameworkId, c, now);
             case Acknowledge c -> acknowledge.handle(view, frameworkId, c);
             case AcknowledgeOperationStatus c -> OperationStatuses.acknowledge(view, frameworkId, c);

@@ -1,6 +1,8 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
+import io.moorage.api.ExecutorReport;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
@@ -48,7 +50,9 @@ final class Statuses {
                 known.flatMap(TaskStatus::healthy),
                 made.exit(),
                 known.flatMap(TaskStatus::container),
-                known.flatMap(TaskStatus::check));
+                known.flatMap(TaskStatus::check),
+                known.flatMap(TaskStatus::executor)
+                        .map(report -> new ExecutorReport(report.executorId(), Blob.EMPTY, report.labels())));
     }
 
     /** What an agent says, in words that the framework knows: its tasks that were killed to drain a host are killed to it. */

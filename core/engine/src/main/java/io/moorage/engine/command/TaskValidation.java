@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** Whether a task can be launched, in Mesos' order of rules; the first problem is the answer. */
 final class TaskValidation {
+    static final int HEALTH_CHECKS_MAX = 16;
+
     /** Of the last task whose resources were in order: those that are launched together often want the same. */
     private Resources inOrder = Resources.NONE;
 
@@ -26,6 +28,14 @@ final class TaskValidation {
         if (task.killGracePeriod().filter(Duration::isNegative).isPresent()) {
             return Optional.of("Task '%s' has a negative kill grace period.".formatted(id));
         }
+        if (!task.secrets().isEmpty()) {
+            return Optional.of(
+                    "Cannot launch task '%s': variable '%s' refers to a secret, but this cluster has no secret store. Specify a plain value."
+                            .formatted(id, task.secrets().firstKey()));
+        }
+        if (task.healthChecks().size() > HEALTH_CHECKS_MAX) {
+            return Optional.of("Task '%s' has more than %d health checks.".formatted(id, HEALTH_CHECKS_MAX));
+        }
         if (task.resources().isEmpty()) {
             return Optional.of("Task '%s' requests no resources. Request some cpus or mem.".formatted(id));
         }
@@ -39,7 +49,9 @@ final class TaskValidation {
                     "Task '%s' has a volume at '%s', but a task without an image can only mount volumes in its sandbox. Create the volume with a relative path."
                             .formatted(id, path.get()));
         }
-        if (task.command().value().isEmpty() && task.container().isEmpty()) {
+        if (task.command().value().isEmpty()
+                && task.container().isEmpty()
+                && task.executor().isEmpty()) {
             return Optional.of("Task '%s' has neither a command nor a container.".formatted(id));
         }
         if (!left.contains(task.resources())) {

@@ -31,8 +31,9 @@ final class TearDownFrameworkHandler implements Handler<TearDownFramework> {
         draft.change(new FrameworkTornDown(id, now));
         draft.change(new FrameworkRemoved(id));
         for (var agent : view.agents()) {
-            boolean present = agent.tasks().keySet().stream()
-                    .anyMatch(key -> key.frameworkId().equals(id));
+            boolean present = !agent.executorsOf(id).isEmpty()
+                    || agent.tasks().keySet().stream()
+                            .anyMatch(key -> key.frameworkId().equals(id));
             if (agent.connected() && present) {
                 draft.effect(new SendToAgent(agent.session(), new ToAgent.ShutdownFramework(id)));
             }

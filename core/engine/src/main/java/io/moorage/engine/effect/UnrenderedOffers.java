@@ -55,7 +55,8 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
     }
 
     private Offer render(long number, Claimant claimant, AgentId agentId, Resources resources) {
-        var info = state.agent(agentId).map(LiveAgent::info).orElseThrow();
+        LiveAgent agent = state.agent(agentId).orElseThrow();
+        var info = agent.info();
         return new Offer(
                 state.live().offers().idOf(number),
                 claimant.frameworkId(),
@@ -67,6 +68,11 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
                 info.attributes(),
                 info.domain(),
                 state.decided().maintenance().windowOf(info),
-                info.missingRuntimes());
+                info.missingRuntimes(),
+                agent.executors().isEmpty()
+                        ? List.of()
+                        : agent.executorsOf(claimant.frameworkId()).stream()
+                                .map(executor -> executor.info().executorId())
+                                .toList());
     }
 }

@@ -22,10 +22,9 @@ public record Holdings(Map<Role, Resources> used, Map<Role, Resources> offered, 
         for (var agent : state.agents()) {
             reserved(agent.info().resources())
                     .forEach((role, amounts) -> reserved.merge(role, amounts, Resources::plus));
-            for (var task : agent.tasks().values()) {
-                if (!task.latest().terminal()
-                        && state.live().framework(task.key().frameworkId()).isPresent()) {
-                    used.merge(task.role(), counted(task.info().resources()).scalars(), Resources::plus);
+            for (var use : agent.uses()) {
+                if (state.live().framework(use.frameworkId()).isPresent()) {
+                    used.merge(use.role(), counted(use.resources()).scalars(), Resources::plus);
                 }
             }
         }

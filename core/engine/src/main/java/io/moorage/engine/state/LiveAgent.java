@@ -2,10 +2,15 @@ package io.moorage.engine.state;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
+import io.moorage.link.RunningExecutor;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.pcollections.PMap;
 
 /**
@@ -25,6 +30,7 @@ public record LiveAgent(
         Optional<Instant> disconnectedAt,
         long agentVersion,
         PMap<TaskKey, LiveTask> tasks,
+        PMap<ExecutorKey, RunningExecutor> executors,
         Resources used) {
     public boolean connected() {
         return disconnectedAt.isEmpty();
@@ -35,5 +41,24 @@ public record LiveAgent(
      */
     public Resources unused() {
         return info.resources().beside(used);
+    }
+
+    /** Returns the parts of {@link #used}: one for each active task and each executor. */
+    public List<ResourceUse> uses() {
+        return Stream.concat(
+                        tasks.values().stream()
+                                .filter(task -> !task.latest().terminal())
+                                .map(ResourceUse::of),
+                        executors.values().stream().map(ResourceUse::of))
+                .toList();
+    }
+
+    /** Returns the executors of one framework. */
+    public List<RunningExecutor> executorsOf(FrameworkId frameworkId) {
+        return executors.isEmpty()
+                ? List.of()
+                : executors.values().stream()
+                        .filter(executor -> executor.frameworkId().equals(frameworkId))
+                        .toList();
     }
 }

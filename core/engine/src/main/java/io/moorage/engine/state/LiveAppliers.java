@@ -1,6 +1,7 @@
 package io.moorage.engine.state;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.engine.change.LiveChange;
@@ -34,6 +35,7 @@ import io.moorage.engine.change.LiveChange.TaskAccepted;
 import io.moorage.engine.change.LiveChange.TaskForgotten;
 import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
+import io.moorage.link.RunningExecutor;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;
 
@@ -91,6 +93,8 @@ public final class LiveAppliers {
                                 task.latest(),
                                 task.status(),
                                 true)));
+            case LiveChange.ExecutorAdded added -> executorAdded(draft, added.agentId(), added.executor());
+            case LiveChange.ExecutorRemoved removed -> executorRemoved(draft, removed.agentId(), removed.executor());
             case TaskUpdated updated -> taskUpdated(draft, updated);
             case TaskForgotten forgotten -> taskForgotten(draft, forgotten);
             case AgentNominated nominated -> {} // likewise
@@ -135,6 +139,7 @@ public final class LiveAppliers {
     private static void agentRemoved(LiveDraft draft, AgentId agentId) {
         draft.findAgent(agentId).ifPresent(agent -> {
             agent.tasks().keySet().forEach(task -> taskForgotten(draft, new TaskForgotten(task, agentId)));
+            agent.executors().keySet().forEach(executor -> executorRemoved(draft, agentId, executor));
             draft.dropAgent(agent);
         });
     }
@@ -195,6 +200,26 @@ public final class LiveAppliers {
                     framework ->
                             framework.tasks = framework.tasks.minus(task.key().taskId()));
             return Optional.empty();
+        });
+    }
+
+    private static void executorAdded(LiveDraft draft, AgentId agentId, RunningExecutor executor) {
+        var held = executor.info().resources();
+        draft.agent(agentId, agent -> {
+            agent.executors = agent.executors.plus(executor.key(), executor);
+            agent.used = agent.used.plus(held);
+        });
+        draft.framework(executor.frameworkId(), framework -> framework.used = framework.used.plus(held.scalars()));
+    }
+
+    private static void executorRemoved(LiveDraft draft, AgentId agentId, ExecutorKey key) {
+        draft.findAgent(agentId).map(agent -> agent.executors().get(key)).ifPresent(executor -> {
+            var held = executor.info().resources();
+            draft.agent(agentId, agent -> {
+                agent.executors = agent.executors.minus(key);
+                agent.used = agent.used.minus(held);
+            });
+            draft.framework(key.frameworkId(), framework -> framework.used = framework.used.minus(held.scalars()));
         });
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.engine.state;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
@@ -11,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.LiveChange.AgentConnected;
+import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +63,7 @@ final class LiveDraft {
                 change.session(),
                 Optional.empty(),
                 change.agentVersion(),
+                HashTreePMap.empty(),
                 HashTreePMap.empty(),
                 Resources.NONE));
     }
@@ -163,6 +166,7 @@ final class LiveDraft {
         AgentInfo info;
         Optional<Instant> disconnectedAt;
         PMap<TaskKey, LiveTask> tasks;
+        PMap<ExecutorKey, RunningExecutor> executors;
         Resources used;
 
         AgentDraft(LiveAgent agent) {
@@ -170,12 +174,21 @@ final class LiveDraft {
             info = agent.info();
             disconnectedAt = agent.disconnectedAt();
             tasks = agent.tasks();
+            executors = agent.executors();
             used = agent.used();
         }
 
         LiveAgent build() {
             return new LiveAgent(
-                    agent.id(), agent.slot(), info, agent.session(), disconnectedAt, agent.agentVersion(), tasks, used);
+                    agent.id(),
+                    agent.slot(),
+                    info,
+                    agent.session(),
+                    disconnectedAt,
+                    agent.agentVersion(),
+                    tasks,
+                    executors,
+                    used);
         }
     }
 

@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
+import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
@@ -111,6 +113,7 @@ public final class PageAppliers {
                         agent.disconnectedAt(),
                         agent.agentVersion(),
                         List.copyOf(agent.tasks().values()),
+                        List.copyOf(agent.executors().values()),
                         agent.used()))
                 .toList();
     }
@@ -261,6 +264,8 @@ public final class PageAppliers {
                 agent.disconnectedAt(),
                 agent.agentVersion(),
                 tasks,
+                HashTreePMap.from(agent.executors().stream()
+                        .collect(Collectors.toMap(RunningExecutor::key, executor -> executor))),
                 agent.used());
     }
 

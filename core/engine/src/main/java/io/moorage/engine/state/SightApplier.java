@@ -161,6 +161,10 @@ public final class SightApplier {
                 agent.disconnectedAt(),
                 agent.agentVersion(),
                 tasks,
+                agent.executors()
+                        .minusAll(agent.executors().keySet().stream()
+                                .filter(key -> !withTasks.contains(key.frameworkId()))
+                                .toList()),
                 seen(agent.used()));
     }
 

@@ -16,6 +16,7 @@ import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
+import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -73,9 +74,11 @@ public sealed interface StatePage {
                 Optional<Instant> disconnectedAt,
                 long agentVersion,
                 List<LiveTask> tasks,
+                List<RunningExecutor> executors,
                 Resources used) {
             Registered {
                 tasks = List.copyOf(tasks);
+                executors = executors == null ? List.of() : List.copyOf(executors);
             }
         }
 

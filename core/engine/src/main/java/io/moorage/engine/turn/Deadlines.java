@@ -185,6 +185,8 @@ final class Deadlines {
             case RolesRevived c -> {}
             case TasksLaunched c -> {}
             case TaskAccepted c -> {}
+            case LiveChange.ExecutorAdded c -> {}
+            case LiveChange.ExecutorRemoved c -> {}
             case TaskUpdated c -> {}
             case TaskForgotten c -> {}
             case AgentNominated c -> {}

@@ -3,6 +3,7 @@ package io.moorage.engine.turn;
 import io.moorage.api.AgentId;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange.AgentDrainStarted;
+import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.LiveChange.AgentConnected;
 import io.moorage.engine.change.LiveChange.TaskForgotten;
 import io.moorage.engine.state.ClusterState;
@@ -28,6 +29,9 @@ final class EmptiedAgents {
         }
         if (change instanceof AgentConnected connected) {
             return Optional.of(connected.agentId());
+        }
+        if (change instanceof LiveChange.ExecutorRemoved removed) {
+            return Optional.of(removed.agentId());
         }
         return change instanceof TaskForgotten forgotten ? Optional.of(forgotten.agentId()) : Optional.empty();
     }

@@ -141,6 +141,8 @@ public final class FakeAgent {
             case ToAgent.Refused refused -> {}
             case ToAgent.Kill kill -> {}
             case ToAgent.RepeatUpdates repeat -> {}
+            case ToAgent.ShutdownExecutor shutdown -> {}
+            case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.ShutdownFramework shutdown -> {}
             case ToAgent.Ping ping -> {}
             case ToAgent.ReadFile read -> {}

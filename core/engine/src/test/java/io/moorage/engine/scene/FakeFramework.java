@@ -131,6 +131,8 @@ public final class FakeFramework {
             case SchedulerEvent.Update update -> {}
             case SchedulerEvent.UpdateOperationStatus update -> {}
             case SchedulerEvent.UpdateRefused refused -> {}
+            case SchedulerEvent.ExecutorMessage message -> {}
+            case SchedulerEvent.ExecutorExited exited -> {}
             case SchedulerEvent.Failure failure -> {}
             case SchedulerEvent.AgentRecovered recovered -> {}
             case SchedulerEvent.Recovered recovered -> {}

@@ -72,9 +72,12 @@ public final class StateRules {
     /** Parts add up, the whole is never exceeded, and its tasks are in their frameworks' index. */
     private void agent(LiveAgent agent) {
         var used = sum(agent.tasks().values().stream()
-                .filter(task -> !task.latest().terminal())
-                .map(task -> task.info().resources())
-                .toList());
+                        .filter(task -> !task.latest().terminal())
+                        .map(task -> task.info().resources())
+                        .toList())
+                .plus(sum(agent.executors().values().stream()
+                        .map(executor -> executor.info().resources())
+                        .toList()));
         var offered = sum(offersWhere(offer -> offer.agentId().equals(agent.id())));
         rule(agent.used().equals(used), "%s uses %s, its tasks %s.", agent.id(), agent.used(), used);
         rule(
@@ -127,6 +130,10 @@ public final class StateRules {
     /** Its index leads to its tasks, and it uses what they do. */
     private void framework(LiveFramework framework) {
         var used = new ArrayList<Resources>();
+        state.agents()
+                .forEach(agent -> agent.executorsOf(framework.id())
+                        .forEach(
+                                executor -> used.add(executor.info().resources().scalars())));
         framework.tasks().forEach((taskId, agentId) -> {
             var task = state.agent(agentId).map(agent -> agent.tasks().get(new TaskKey(framework.id(), taskId)));
             rule(task.isPresent(), "%s of %s is not on %s.", taskId, framework.id(), agentId);

@@ -290,6 +290,10 @@ final class AgentSession {
             case ToMaster.Hello hello -> hello(hello);
             case ToMaster.Register register -> register(register);
             case ToMaster.StatusUpdates updates -> updates(updates);
+            case ToMaster.ExecutorExited exited ->
+                registered(id -> submit(new Command.ExecutorExited(id, number, exited.executor(), exited.exit())));
+            case ToMaster.ExecutorMessage sent ->
+                registered(id -> submit(new Command.ExecutorMessage(id, number, sent.executor(), sent.data())));
             case ToMaster.LaunchAccepted accepted ->
                 registered(id -> submit(new Command.AgentAcceptedLaunch(id, number, accepted)));
             case ToMaster.FrameworkShutDown ended ->

@@ -1,7 +1,9 @@
 package io.moorage.master.history;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
@@ -48,7 +50,7 @@ public record TaskStory(
             kept--;
         }
         var all = new ArrayList<>(statuses.subList(kept >= STATUSES_MAX ? 1 : 0, kept));
-        all.add(status.get());
+        all.add(status.get().withoutPayload());
         return List.copyOf(all);
     }
 
@@ -57,17 +59,17 @@ public record TaskStory(
         int characters = info.labels().entrySet().stream()
                 .mapToInt(label -> label.getKey().length() + label.getValue().length())
                 .sum();
-        var kept = new TaskInfo(
-                info.taskId(),
-                info.name(),
-                info.agentId(),
-                info.resources(),
-                FORGOTTEN,
-                info.container().filter(TaskStory::isShort),
-                Optional.empty(),
-                info.killGracePeriod(),
-                characters > TEXT_MAX ? new TreeMap<>() : info.labels(),
-                info.discovery().filter(TaskStory::isShort));
+        var kept = info.toBuilder()
+                .command(FORGOTTEN)
+                .container(info.container().filter(TaskStory::isShort))
+                .healthChecks(List.of())
+                .check(Optional.empty())
+                .labels(characters > TEXT_MAX ? new TreeMap<>() : info.labels())
+                .discovery(info.discovery().filter(TaskStory::isShort))
+                .executor(info.executor()
+                        .map(executor -> ExecutorInfo.process(executor.executorId(), executor.resources(), FORGOTTEN)))
+                .data(Blob.EMPTY)
+                .build();
         return new TaskStory(
                 key,
                 kept,

@@ -89,6 +89,8 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case LiveChange.RolesSuppressed c -> framework(c.frameworkId());
             case LiveChange.RolesRevived c -> framework(c.frameworkId());
             case LiveChange.TasksLaunched c -> tasks(c.frameworkId());
+            case LiveChange.ExecutorAdded c -> tasks(c.executor().frameworkId());
+            case LiveChange.ExecutorRemoved c -> tasks(c.executor().frameworkId());
             case LiveChange.TaskAccepted c -> tasks(c.task().frameworkId());
             case LiveChange.TaskUpdated c -> tasks(c.task().frameworkId());
             case LiveChange.TaskForgotten c -> tasks(c.task().frameworkId());

@@ -14,6 +14,7 @@ import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.link.RunningExecutor;
 import io.moorage.master.loop.Published;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -126,6 +127,11 @@ final class StateJson {
                 writeTask(task);
             }
             out.writeEndArray();
+            out.writeArrayFieldStart("executors");
+            for (var executor : known.executors().values()) {
+                writeExecutor(executor);
+            }
+            out.writeEndArray();
         }
         out.writeEndObject();
     }
@@ -159,6 +165,10 @@ final class StateJson {
         out.writeStringField("frameworkId", task.key().frameworkId().value());
         out.writeStringField("name", task.info().name());
         out.writeStringField("state", task.latest().name());
+        if (task.info().executor().isPresent()) {
+            out.writeStringField(
+                    "executorId", task.info().executor().get().executorId().value());
+        }
         out.writeBooleanField("accepted", task.acceptedByAgent());
         out.writeBooleanField("killing", state.decided().killIntents().containsKey(task.key()));
         writeResources("resources", task.info().resources());
@@ -282,6 +292,16 @@ final class StateJson {
                 case Value.Text text -> out.writeStringField(entry.getKey(), text.text());
             }
         }
+        out.writeEndObject();
+    }
+
+    private void writeExecutor(RunningExecutor executor) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("id", executor.info().executorId().value());
+        out.writeStringField("frameworkId", executor.frameworkId().value());
+        out.writeStringField("name", executor.info().name());
+        out.writeStringField("role", executor.role().value());
+        writeResources("resources", executor.info().resources());
         out.writeEndObject();
     }
 }

@@ -204,6 +204,8 @@ public final class Authority {
             case Command.RegisterAgent c -> never(command);
             case Command.AgentLinkClosed c -> never(command);
             case Command.AgentUpdates c -> never(command);
+            case Command.ExecutorExited c -> never(command);
+            case Command.ExecutorMessage c -> never(command);
             case Command.AgentAcceptedLaunch c -> never(command);
             case Command.AgentShutDownFramework c -> never(command);
             case Command.SubscribePlugin c -> never(command);

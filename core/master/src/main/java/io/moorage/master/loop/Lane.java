@@ -34,6 +34,8 @@ public enum Lane {
             case Command.Preempt c -> LIVENESS;
             case Command.PlanMade c -> LIVENESS;
             case Command.AgentUpdates c -> CALLS;
+            case Command.ExecutorExited c -> CALLS;
+            case Command.ExecutorMessage c -> CALLS;
             case Command.AgentAcceptedLaunch c -> CALLS;
             case Command.AgentShutDownFramework c -> CALLS;
             case Command.SubscribePlugin c -> PLUGINS;

@@ -16,6 +16,7 @@ import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.Sight;
 import io.moorage.engine.state.SightApplier;
+import io.moorage.link.RunningExecutor;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.FrameworkPast;
 import io.moorage.master.history.TaskStory;
@@ -42,6 +43,7 @@ final class Cluster {
     private final Map<AgentId, List<MadeOffer>> offersByAgent;
     private final Map<FrameworkId, List<MadeOffer>> offersByFramework;
     private final Map<FrameworkId, List<LiveTask>> tasksByFramework = new HashMap<>();
+    private final Map<FrameworkId, List<PlacedExecutor>> executorsByFramework;
 
     Cluster(Published published, Chronicle chronicle) {
         this.published = published;
@@ -56,6 +58,8 @@ final class Cluster {
                         agent(state, admitted, offersByAgent.getOrDefault(admitted.id(), List.of()), Sight.ALL)
                                 .stream())
                 .toList();
+        executorsByFramework = executors(state)
+                .collect(Collectors.groupingBy(placed -> placed.executor().frameworkId()));
         for (var agent : agents) {
             for (var task : agent.tasks()) {
                 tasksByFramework
@@ -96,7 +100,16 @@ final class Cluster {
                             .flatMap(agent ->
                                     Optional.ofNullable(agent.tasks().get(new TaskKey(id, task.getKey()))).stream()))
                     .toList();
-            return new Framework(decided, live, tasks, state.live().offers().of(id), chronicle, false);
+            return new Framework(
+                    decided,
+                    live,
+                    tasks,
+                    executors(state)
+                            .filter(placed -> placed.executor().frameworkId().equals(id))
+                            .toList(),
+                    state.live().offers().of(id),
+                    chronicle,
+                    false);
         });
     }
 
@@ -122,7 +135,7 @@ final class Cluster {
 
         /** What its tasks hold, by the role in which they do. */
         SortedMap<Role, Resources> usedByRole() {
-            return heldByRole(tasks);
+            return heldByRole(tasks, live.executors().values().stream());
         }
 
         SortedMap<Role, Resources> offeredByRole() {
@@ -153,6 +166,7 @@ final class Cluster {
             DecidedFramework decided,
             Optional<LiveFramework> live,
             List<LiveTask> tasks,
+            List<PlacedExecutor> executors,
             List<MadeOffer> offers,
             Chronicle chronicle,
             boolean tasksSeen) {
@@ -179,7 +193,9 @@ final class Cluster {
 
         /** Nothing any more once it is over. */
         SortedMap<Role, Resources> usedByRole() {
-            return decided.tornDownAt().isPresent() ? Collections.emptySortedMap() : heldByRole(tasks);
+            return decided.tornDownAt().isPresent()
+                    ? Collections.emptySortedMap()
+                    : heldByRole(tasks, executors.stream().map(PlacedExecutor::executor));
         }
 
         SortedMap<Role, Resources> offeredByRole() {
@@ -272,6 +288,7 @@ final class Cluster {
                 decided,
                 state.live().framework(decided.id()),
                 tasksByFramework.getOrDefault(decided.id(), List.of()),
+                executorsByFramework.getOrDefault(decided.id(), List.of()),
                 offersByFramework.getOrDefault(decided.id(), List.of()),
                 chronicle,
                 published.sight().tasks(decided.info()));
@@ -309,13 +326,16 @@ final class Cluster {
                 .toList();
     }
 
-    private static SortedMap<Role, Resources> heldByRole(Collection<LiveTask> tasks) {
+    private static SortedMap<Role, Resources> heldByRole(
+            Collection<LiveTask> tasks, Stream<RunningExecutor> executors) {
         var held = new TreeMap<Role, Resources>(Role.BY_TREE);
         for (var task : tasks) {
             if (!task.latest().terminal()) {
                 held.merge(task.role(), task.info().resources(), Resources::plus);
             }
         }
+        executors.forEach(
+                executor -> held.merge(executor.role(), executor.info().resources(), Resources::plus));
         return held;
     }
 
@@ -327,5 +347,14 @@ final class Cluster {
 
     private static Resources sum(Collection<MadeOffer> offers) {
         return Resources.sum(offers.stream().map(MadeOffer::resources).toList());
+    }
+
+    /** A custom executor and its agent. */
+    record PlacedExecutor(AgentId agentId, RunningExecutor executor) {}
+
+    static Stream<PlacedExecutor> executors(ClusterState state) {
+        return state.agents().stream()
+                .flatMap(agent ->
+                        agent.executors().values().stream().map(executor -> new PlacedExecutor(agent.id(), executor)));
     }
 }

@@ -56,7 +56,7 @@ final class FrameworkPages {
                     .list("unreachable_tasks", framework.unreachable(), this::task)
                     .list("completed_tasks", framework.completed(), this::task)
                     .list("offers", framework.offers(), this::offer)
-                    .list("executors", List.of(), nothing -> {})
+                    .list("executors", framework.executors(), this::executor)
                     .message("offer_constraints", FrameworkMessages.constraints(info))
                     .labels(info.profile().labels());
         });
@@ -75,7 +75,12 @@ final class FrameworkPages {
             out.text("id", task.key().taskId().value())
                     .text("name", task.name())
                     .text("framework_id", task.key().frameworkId().value())
-                    .text("executor_id", "")
+                    .text(
+                            "executor_id",
+                            task.info()
+                                    .executor()
+                                    .map(executor -> executor.executorId().value())
+                                    .orElse(""))
                     .text("slave_id", task.agentId().value())
                     .text("state", task.state().name())
                     .resources("resources", task.info().resources())
@@ -91,5 +96,17 @@ final class FrameworkPages {
                 .object("allocation_info", () -> out.text("role", offer.role().value()))
                 .text("slave_id", offer.agentId().value())
                 .resources("resources", offer.resources()));
+    }
+
+    private void executor(Cluster.PlacedExecutor placed) throws IOException {
+        var executor = placed.executor();
+        out.object(() -> out.text("executor_id", executor.info().executorId().value())
+                .text("name", executor.info().name())
+                .text("framework_id", executor.frameworkId().value())
+                .resources("resources", executor.info().resources())
+                .text("role", executor.role().value())
+                .text("type", "CUSTOM")
+                .text("slave_id", placed.agentId().value())
+                .labels(executor.info().labels()));
     }
 }

@@ -10,7 +10,9 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.TaskStory;
 import io.moorage.master.loop.Published;
+import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.Message;
+import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.StatusMessages;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +59,7 @@ final class OperatorAnswers {
             case "GET_STATE" -> response.set("get_state", answers.state());
             case "GET_AGENTS" -> response.set("get_agents", answers.agents());
             case "GET_FRAMEWORKS" -> response.set("get_frameworks", answers.frameworks());
-            case "GET_EXECUTORS" -> response.set("get_executors", executors());
+            case "GET_EXECUTORS" -> response.set("get_executors", answers.executors());
             case "GET_OPERATIONS" -> response.set("get_operations", answers.operations());
             case "GET_TASKS" -> response.set("get_tasks", answers.tasks());
             case "GET_ROLES" -> response.set("get_roles", answers.roles());
@@ -141,8 +143,26 @@ final class OperatorAnswers {
                 .build();
     }
 
-    private static Message executors() {
-        return builder("master.Response.GetExecutors").build();
+    private Message executors() {
+        return builder("master.Response.GetExecutors")
+                .set(
+                        "executors",
+                        Cluster.executors(cluster.state())
+                                .map(OperatorAnswers::executor)
+                                .toList())
+                .build();
+    }
+
+    private static Message executor(Cluster.PlacedExecutor placed) {
+        var executor = placed.executor();
+        var form = new ResourceMessages.Form(Optional.of(executor.role()), true);
+        return builder("master.Response.GetExecutors.Executor")
+                .set(
+                        "executor_info",
+                        ExecutorMessages.summary(executor.frameworkId(), executor.info(), form)
+                                .build())
+                .set("agent_id", StatusMessages.id("AgentID", placed.agentId()))
+                .build();
     }
 
     /** Those that are done and that their frameworks have not acknowledged; of what kind they were is not known any more. */

@@ -73,6 +73,8 @@ final class GatheredBatch {
                 case SchedulerCall.AcknowledgeOperationStatus acknowledge -> CALL_BYTES;
                 case SchedulerCall.ReconcileOperations reconcile -> 0;
                 case SchedulerCall.Reconcile reconcile -> 0;
+                case SchedulerCall.ShutdownExecutor shutdown -> 0;
+                case SchedulerCall.MessageExecutor message -> 0;
                 case SchedulerCall.SetTimer setTimer -> 0;
                 case SchedulerCall.CancelTimer cancelTimer -> 0;
                 case SchedulerCall.Respond respond -> 0;

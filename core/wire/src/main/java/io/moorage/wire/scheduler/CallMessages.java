@@ -1,6 +1,7 @@
 package io.moorage.wire.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferId;
@@ -11,6 +12,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.OperationReference;
 import io.moorage.api.scheduler.SchedulerCall.TaskReference;
+import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.WireException;
@@ -55,13 +57,15 @@ final class CallMessages {
             case "DECLINE_INVERSE_OFFERS" -> inverse(member.orElseThrow(), SchedulerCall.DeclineInverseOffers::new);
             case "SUPPRESS" -> ofRoles(member, framework, SchedulerCall.Suppress::new);
             case "REVIVE" -> ofRoles(member, framework, SchedulerCall.Revive::new);
+            case "SHUTDOWN" -> toExecutor(member.orElseThrow(), SchedulerCall.ShutdownExecutor::new);
+            case "MESSAGE" -> message(member.orElseThrow());
             case "KILL" -> kill(member.orElseThrow());
             case "ACKNOWLEDGE" -> acknowledge(member.orElseThrow());
             case "RECONCILE" -> reconcile(member.orElseThrow());
             case "UPDATE_FRAMEWORK" -> updateFramework(member.orElseThrow(), suppressed);
             case "ACKNOWLEDGE_OPERATION_STATUS" -> acknowledgeOperation(member.orElseThrow());
             case "RECONCILE_OPERATIONS" -> reconcileOperations(member.orElseThrow());
-            // Executors and requests are not served: as in Mesos nobody answers.
+            // As in Mesos, REQUEST has no effect.
             default -> ReadCall.NOTHING;
         };
     }
@@ -186,5 +190,16 @@ final class CallMessages {
             calls.add(new SchedulerCall.Revive(revived));
         }
         return ReadCall.of(new Batch(calls));
+    }
+
+    private static ReadCall message(Message message) throws WireException {
+        var data = ExecutorMessages.data(message);
+        return toExecutor(message, (agent, executor) -> new SchedulerCall.MessageExecutor(agent, executor, data));
+    }
+
+    private static ReadCall toExecutor(Message call, BiFunction<AgentId, ExecutorId, SchedulerCall> maker) {
+        return id(call, "executor_id", ExecutorId::new)
+                .map(executor -> ReadCall.of(Batch.of(maker.apply(agentOrNobody(call), executor))))
+                .orElse(ReadCall.NOTHING);
     }
 }

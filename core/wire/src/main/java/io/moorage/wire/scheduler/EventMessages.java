@@ -1,6 +1,8 @@
 package io.moorage.wire.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
@@ -54,6 +56,22 @@ final class EventMessages {
             case SchedulerEvent.UpdateRefused refused -> List.of(); // its call was answered so
             case SchedulerEvent.Failure failure ->
                 List.of(with("FAILURE", "agent_id", StatusMessages.id("AgentID", failure.agentId())));
+            case SchedulerEvent.ExecutorMessage message ->
+                List.of(event("MESSAGE")
+                        .set(
+                                "message",
+                                ofExecutor("Message", message.agentId(), message.executorId())
+                                        .set("data", message.data())
+                                        .build())
+                        .build());
+            case SchedulerEvent.ExecutorExited exited ->
+                List.of(event("FAILURE")
+                        .set(
+                                "failure",
+                                ofExecutor("Failure", exited.agentId(), exited.executorId())
+                                        .set("status", waitStatus(exited.exit()))
+                                        .build())
+                        .build());
             case SchedulerEvent.Error error -> List.of(error(error.message()));
             case SchedulerEvent.AgentRecovered recovered -> List.of();
             case SchedulerEvent.Recovered recovered -> List.of();
@@ -140,5 +158,21 @@ final class EventMessages {
 
     private static Message.Builder builder(String name) {
         return Message.builder(Schema.mesosV1().message(name));
+    }
+
+    private static Message.Builder ofExecutor(String name, AgentId agentId, ExecutorId executorId) {
+        return builder("scheduler.Event." + name)
+                .set("agent_id", StatusMessages.id("AgentID", agentId))
+                .set("executor_id", StatusMessages.id("ExecutorID", executorId));
+    }
+
+    /** Encodes an exit as waitpid(2) does; -1 if it is unknown. */
+    private static long waitStatus(ExitStatus exit) {
+        return switch (exit) {
+            case ExitStatus.Exited exited -> (long) exited.code() << 8;
+            case ExitStatus.Signalled signalled -> signalled.signal();
+            case ExitStatus.OutOfMemory killed -> 9;
+            case ExitStatus.Unknown unknown -> -1;
+        };
     }
 }

@@ -105,6 +105,9 @@ final class OperationMessages {
         }
         try {
             requireOwnRoles(task);
+            if (task.has("executor")) {
+                requireOwnExecutor(task.message("executor").orElseThrow());
+            }
             return Optional.of(TaskMessages.read(id.get(), agent, task, user));
         } catch (WireException e) {
             return Optional.of(faulty(id.get(), agent, String.valueOf(e.getMessage())));
@@ -239,5 +242,14 @@ final class OperationMessages {
                         id, OperationState.OPERATION_ERROR, sentence, Resources.NONE, Optional.empty()))
                 .map(SchedulerEvent.UpdateOperationStatus::new)
                 .ifPresent(update -> told.add(EventMessages.of(update)));
+    }
+
+    private void requireOwnExecutor(Message executor) throws WireException {
+        requireOwnRoles(executor);
+        var owner = CallRules.id(executor, "framework_id").orElse(frameworkId);
+        if (!owner.equals(frameworkId)) {
+            throw new WireException(
+                    "The executor specifies framework '%s', but the call is from '%s'.".formatted(owner, frameworkId));
+        }
     }
 }

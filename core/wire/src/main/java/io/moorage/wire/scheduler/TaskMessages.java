@@ -1,10 +1,14 @@
 package io.moorage.wire.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Resources;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Scalar;
@@ -17,6 +21,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -46,26 +51,35 @@ final class TaskMessages {
                 throw new IllegalArgumentException(
                         "Task should have at least one (but not both) of CommandInfo or ExecutorInfo present");
             }
-            if (task.has("executor")) {
-                throw unserved("'executor'", "Specify a command instead.");
-            }
+
             task.messages("resources").forEach(TaskMessages::requireRepresentable);
             var resources = ResourceMessages.read(task.messages("resources"));
-            return new TaskInfo(
-                    id,
-                    task.text("name").orElseThrow(),
-                    agentId,
-                    resources,
-                    command(task.message("command").orElseThrow())
-                            .as(Optional.of(user).filter(named -> !named.isEmpty())),
-                    container(task.message("container")),
-                    task.message("health_check").map(CheckMessages::healthCheck),
-                    gracePeriod(task),
-                    LabelMessages.read(task.message("labels")),
-                    task.message("discovery").map(DiscoveryMessages::read),
-                    task.message("max_completion_time").map(TaskMessages::completionTime),
-                    task.message("check").map(CheckMessages::check),
-                    LimitMessages.read(task.entries("limits"), resources));
+            var runAs = Optional.of(user).filter(named -> !named.isEmpty());
+            var builder = TaskInfo.builder(id, agentId);
+            task.message("command")
+                    .ifPresent(
+                            command -> builder.command(withoutSecrets(command).as(runAs)));
+            return builder.name(task.text("name").orElseThrow())
+                    .resources(resources)
+                    .executor(
+                            task.message("executor").isPresent()
+                                    ? Optional.of(
+                                            executor(task.message("executor").get(), runAs))
+                                    : Optional.empty())
+                    .data(task.bytes("data")
+                            .filter(data -> task.has("executor"))
+                            .orElse(Blob.EMPTY))
+                    .secrets(launchedCommand(task).map(TaskMessages::secrets).orElseGet(TreeMap::new))
+                    .container(container(task.message("container")))
+                    .healthChecks(task.message("health_check").map(CheckMessages::healthCheck).stream()
+                            .toList())
+                    .killGracePeriod(gracePeriod(task))
+                    .labels(LabelMessages.read(task.message("labels")))
+                    .discovery(task.message("discovery").map(DiscoveryMessages::read))
+                    .maxCompletionTime(task.message("max_completion_time").map(TaskMessages::completionTime))
+                    .check(task.message("check").map(CheckMessages::check))
+                    .limits(LimitMessages.read(task.entries("limits"), resources))
+                    .build();
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new WireException(String.valueOf(e.getMessage()), e);
         }
@@ -87,7 +101,7 @@ final class TaskMessages {
 
     /** As whom it is to run, if it says so. */
     static Optional<String> user(Message task) {
-        return task.message("command").flatMap(command -> command.text("user"));
+        return launchedCommand(task).flatMap(command -> command.text("user"));
     }
 
     /** Between the polite and the final signal. */
@@ -114,16 +128,19 @@ final class TaskMessages {
     }
 
     static CommandInfo command(Message command) {
+        if (!secrets(command).isEmpty()) {
+            throw unserved("secrets in the environment of a check", "Specify a plain value.");
+        }
+        return withoutSecrets(command);
+    }
+
+    private static CommandInfo withoutSecrets(Message command) {
         var environment = new TreeMap<String, String>();
-        command.message("environment")
-                .ifPresent(all -> all.messages("variables").forEach(variable -> {
-                    if (variable.has("secret")) {
-                        throw unserved("secrets in the environment", "Specify a plain value.");
-                    }
-                    environment.put(
-                            variable.text("name").orElseThrow(),
-                            variable.text("value").orElse(""));
-                }));
+        variables(command)
+                .filter(variable -> !variable.has("secret"))
+                .forEach(variable -> environment.put(
+                        variable.text("name").orElseThrow(),
+                        variable.text("value").orElse("")));
         return command(
                         command.flag("shell").orElse(true),
                         command.text("value").orElse(""),
@@ -214,5 +231,44 @@ final class TaskMessages {
                         .orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
                 volume.text("container_path").orElseThrow(),
                 volume.text("mode").filter("RO"::equals).isPresent());
+    }
+
+    /** Returns the command that the agent runs: the task's own or its executor's. */
+    private static Optional<Message> launchedCommand(Message task) {
+        return task.message("executor").orElse(task).message("command");
+    }
+
+    private static Stream<Message> variables(Message command) {
+        return command.message("environment").stream().flatMap(all -> all.messages("variables").stream());
+    }
+
+    private static SortedMap<String, SecretReference> secrets(Message command) {
+        var secrets = new TreeMap<String, SecretReference>();
+        variables(command).filter(variable -> variable.has("secret")).forEach(variable -> {
+            var reference = variable.message("secret")
+                    .flatMap(secret -> secret.message("reference"))
+                    .orElseThrow(() -> unserved("inline secrets in the environment", "Specify a plain value."));
+            secrets.put(
+                    variable.text("name").orElseThrow(),
+                    new SecretReference(reference.text("name").orElseThrow(), reference.text("key")));
+        });
+        return secrets;
+    }
+
+    private static ExecutorInfo executor(Message executor, Optional<String> user) throws WireException {
+        if (executor.text("type").filter("DEFAULT"::equals).isPresent() || !executor.has("command")) {
+            throw new WireException("The 'executor' of a LAUNCH operation must have type CUSTOM and a command.");
+        }
+        executor.messages("resources").forEach(TaskMessages::requireRepresentable);
+        return new ExecutorInfo(
+                new ExecutorId(CallRules.id(executor, "executor_id").orElseThrow()),
+                executor.text("name").orElse(""),
+                executor.text("source").orElse(""),
+                ResourceMessages.read(executor.messages("resources")),
+                withoutSecrets(executor.message("command").orElseThrow()).as(user),
+                container(executor.message("container")),
+                executor.bytes("data").orElse(Blob.EMPTY),
+                executor.message("shutdown_grace_period").map(TaskMessages::nanoseconds),
+                LabelMessages.read(executor.message("labels")));
     }
 }

@@ -69,6 +69,8 @@ public final class EventDispatcher<I extends LaunchedTask> {
             case SchedulerEvent.RescindInverseOffer rescind -> {}
             case SchedulerEvent.UpdateOperationStatus update -> {}
             case SchedulerEvent.UpdateRefused refused -> {}
+            case SchedulerEvent.ExecutorMessage message -> {}
+            case SchedulerEvent.ExecutorExited exited -> {}
             case SchedulerEvent.Failure failure -> {}
             case SchedulerEvent.Requested requested -> {}
             case SchedulerEvent.Error error -> {}

@@ -59,6 +59,10 @@ final class EventText {
             case SchedulerEvent.AgentRecovered recovered ->
                 "AgentRecovered: %s is %s".formatted(recovered.agentId().value(), recovered.fate());
             case SchedulerEvent.Recovered recovered -> "Recovered";
+            case SchedulerEvent.ExecutorMessage message ->
+                "ExecutorMessage: " + message.executorId().value();
+            case SchedulerEvent.ExecutorExited exited ->
+                "ExecutorExited: " + exited.executorId().value();
             case SchedulerEvent.TimerFired fired -> "TimerFired: " + fired.name();
             case SchedulerEvent.Requested requested ->
                 "Requested: %s %s %s"
@@ -117,6 +121,10 @@ final class EventText {
             case SchedulerCall.Put put -> "Put of " + put.key();
             case SchedulerCall.Delete delete -> "Delete of " + delete.key();
             case SchedulerCall.SetTimer timer -> "SetTimer %s at %s".formatted(timer.name(), timer.at());
+            case SchedulerCall.ShutdownExecutor shutdown ->
+                "ShutdownExecutor " + shutdown.executorId().value();
+            case SchedulerCall.MessageExecutor message ->
+                "MessageExecutor " + message.executorId().value();
             case SchedulerCall.CancelTimer timer -> "CancelTimer " + timer.name();
             case SchedulerCall.Respond respond ->
                 "Respond with " + respond.response().status();

@@ -2,6 +2,7 @@ package io.moorage.agent.daemon.http;
 
 import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.TaskDescription;
+import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.ResourceMessages;
@@ -100,8 +101,8 @@ final class AgentAnswers {
                 .set(
                         "statuses",
                         task.statuses().stream()
-                                .map(status -> StatusMessages.write(status).toBuilder()
-                                        .set("executor_id", id("ExecutorID", task.id()))
+                                .map(status -> StatusMessages.write(status.withoutPayload()).toBuilder()
+                                        .set("executor_id", id("ExecutorID", task.executorId()))
                                         .build())
                                 .toList());
         return task.held()
@@ -118,34 +119,40 @@ final class AgentAnswers {
     }
 
     private Message executors() {
-        var image = agent.image().get();
+        var all = ExecutorView.all(agent, agent.image().get());
         return builder("agent.Response.GetExecutors")
-                .set("executors", executors(agent.held(image)))
-                .set("completed_executors", executors(agent.completed(image)))
+                .set("executors", executors(ExecutorView.select(all, false)))
+                .set("completed_executors", executors(ExecutorView.select(all, true)))
                 .build();
     }
 
-    private static List<Message> executors(List<TaskView> tasks) {
-        return tasks.stream()
-                .map(task -> builder("agent.Response.GetExecutors.Executor")
-                        .set(
-                                "executor_info",
-                                builder("ExecutorInfo")
-                                        .set("executor_id", id("ExecutorID", task.id()))
-                                        .set("framework_id", id("FrameworkID", task.frameworkId()))
-                                        .set("resources", resources(task))
-                                        .set("name", task.executorName())
-                                        .set("source", task.id())
-                                        .set("labels", LabelMessages.write(new TreeMap<>(task.labels())))
-                                        .build())
+    private static List<Message> executors(List<ExecutorView> executors) {
+        return executors.stream()
+                .map(executor -> builder("agent.Response.GetExecutors.Executor")
+                        .set("executor_info", info(executor).build())
                         .build())
                 .toList();
     }
 
+    private static Message.Builder info(ExecutorView executor) {
+        var form = new ResourceMessages.Form(executor.terms().role(), true);
+        if (executor.info().isPresent()) {
+            return ExecutorMessages.summary(
+                    executor.frameworkId(), executor.info().get(), form);
+        }
+        return builder("ExecutorInfo")
+                .set("executor_id", id("ExecutorID", executor.id()))
+                .set("framework_id", id("FrameworkID", executor.frameworkId().value()))
+                .set("resources", ResourceMessages.write(executor.resources(), form))
+                .set("name", executor.name())
+                .set("source", executor.source())
+                .set("labels", LabelMessages.write(new TreeMap<>(executor.labels())));
+    }
+
     private Message frameworks() {
-        var image = agent.image().get();
-        var here = TaskView.byFramework(agent.held(image));
-        var over = TaskView.byFramework(agent.completed(image));
+        var all = ExecutorView.all(agent, agent.image().get());
+        var here = ExecutorView.byFramework(ExecutorView.select(all, false));
+        var over = ExecutorView.byFramework(ExecutorView.select(all, true));
         over.keySet().removeAll(here.keySet());
         return builder("agent.Response.GetFrameworks")
                 .set("frameworks", frameworks(here))
@@ -153,8 +160,8 @@ final class AgentAnswers {
                 .build();
     }
 
-    private static List<Message> frameworks(SortedMap<String, List<TaskView>> tasks) {
-        return tasks.entrySet().stream()
+    private static List<Message> frameworks(SortedMap<String, List<ExecutorView>> executors) {
+        return executors.entrySet().stream()
                 .map(framework -> builder("agent.Response.GetFrameworks.Framework")
                         .set(
                                 "framework_info",
@@ -170,13 +177,17 @@ final class AgentAnswers {
                 .set(
                         "containers",
                         containers.running().stream()
-                                .map(task -> builder("agent.Response.GetContainers.Container")
-                                        .set("framework_id", id("FrameworkID", task.frameworkId()))
-                                        .set("executor_id", id("ExecutorID", task.id()))
-                                        .set("executor_name", task.executorName())
-                                        .set("container_id", id("ContainerID", task.containerId()))
-                                        .set("container_status", Containers.status(task))
-                                        .set("resource_statistics", numbers(statistics.apply(task)))
+                                .map(executor -> builder("agent.Response.GetContainers.Container")
+                                        .set(
+                                                "framework_id",
+                                                id(
+                                                        "FrameworkID",
+                                                        executor.frameworkId().value()))
+                                        .set("executor_id", id("ExecutorID", executor.id()))
+                                        .set("executor_name", executor.name())
+                                        .set("container_id", id("ContainerID", executor.containerId()))
+                                        .set("container_status", Containers.status(executor))
+                                        .set("resource_statistics", numbers(statistics.apply(executor)))
                                         .build())
                                 .toList())
                 .build();

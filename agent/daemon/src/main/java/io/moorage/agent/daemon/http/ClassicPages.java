@@ -7,6 +7,7 @@ import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.endpoints.Page;
 import io.moorage.endpoints.TaskDescription;
+import io.moorage.link.LaunchTerms;
 import io.moorage.wire.OfferMessages;
 import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.scheduler.MasterFacts;
@@ -119,10 +120,13 @@ final class ClassicPages {
 
     /** A framework is over here once none of its tasks is left. */
     private void frameworks(ClassicJson out, AgentImage image, Page page) throws IOException {
-        var running = TaskView.byFramework(page.of(agent.held(image)));
-        var over = TaskView.byFramework(agent.completed(image));
+        var all = ExecutorView.all(agent, image);
+        var running = ExecutorView.byFramework(page.of(ExecutorView.select(all, false)));
+        var over = ExecutorView.byFramework(ExecutorView.select(all, true));
         var gone = new TreeMap<>(over);
-        gone.keySet().removeAll(TaskView.byFramework(agent.held(image)).keySet());
+        gone.keySet()
+                .removeAll(ExecutorView.byFramework(ExecutorView.select(all, false))
+                        .keySet());
         out.list(
                         "frameworks",
                         running.entrySet(),
@@ -137,28 +141,28 @@ final class ClassicPages {
                         framework -> framework(out, framework.getKey(), List.of(), framework.getValue()));
     }
 
-    private void framework(ClassicJson out, String id, List<TaskView> running, List<TaskView> over) throws IOException {
+    private void framework(ClassicJson out, String id, List<ExecutorView> running, List<ExecutorView> over)
+            throws IOException {
         out.object(() -> {
             FrameworkView.of(id, running.isEmpty() ? over : running).write(out);
-            out.list("executors", running, task -> executor(out, task, List.of(task), List.of()))
-                    .list("completed_executors", over, task -> executor(out, task, List.of(), List.of(task)));
+            out.list("executors", running, executor -> executor(out, executor))
+                    .list("completed_executors", over, executor -> executor(out, executor));
         });
     }
 
-    private void executor(ClassicJson out, TaskView task, List<TaskView> running, List<TaskView> over)
-            throws IOException {
+    private void executor(ClassicJson out, ExecutorView executor) throws IOException {
         out.object(() -> {
-            out.text("id", task.id())
-                    .text("name", task.executorName())
-                    .text("source", task.id())
-                    .text("container", task.containerId())
-                    .text("directory", task.directory())
-                    .resources("resources", task.resources());
-            role(out, task);
-            out.labels(task.labels())
-                    .list("tasks", running, one -> task(out, one))
+            out.text("id", executor.id())
+                    .text("name", executor.name())
+                    .text("source", executor.source())
+                    .text("container", executor.containerId())
+                    .text("directory", executor.directory())
+                    .resources("resources", executor.resources());
+            role(out, executor.terms());
+            out.labels(executor.labels())
+                    .list("tasks", executor.tasks(), one -> task(out, one))
                     .list("queued_tasks", List.of(), nothing -> {})
-                    .list("completed_tasks", over, one -> task(out, one));
+                    .list("completed_tasks", executor.completedTasks(), one -> task(out, one));
         });
     }
 
@@ -167,11 +171,11 @@ final class ClassicPages {
             out.text("id", task.id())
                     .text("name", task.name())
                     .text("framework_id", task.frameworkId())
-                    .text("executor_id", "")
+                    .text("executor_id", task.held().executorKey().isPresent() ? task.executorId() : "")
                     .text("slave_id", ThisAgent.id(agent.image().get()))
                     .text("state", task.held().state().name())
                     .resources("resources", task.resources());
-            role(out, task);
+            role(out, task.held().terms());
             out.list("statuses", task.statuses(), status -> TaskDescription.status(out, status));
             if (task.held().task().isPresent()) {
                 TaskDescription.describe(out, task.held().task().get());
@@ -179,9 +183,9 @@ final class ClassicPages {
         });
     }
 
-    private static void role(ClassicJson out, TaskView task) throws IOException {
-        if (task.held().terms().role().isPresent()) {
-            out.text("role", task.held().terms().role().get().value());
+    private static void role(ClassicJson out, LaunchTerms terms) throws IOException {
+        if (terms.role().isPresent()) {
+            out.text("role", terms.role().get().value());
         }
     }
 
@@ -189,24 +193,24 @@ final class ClassicPages {
         var statistics = containers.statistics();
         out.list(
                 page.of(containers.running()),
-                task -> out.object(() -> out.text("executor_id", task.id())
-                        .text("executor_name", task.executorName())
-                        .text("framework_id", task.frameworkId())
-                        .text("source", task.id())
-                        .object("statistics", () -> numbers(out, statistics.apply(task)))));
+                executor -> out.object(() -> out.text("executor_id", executor.id())
+                        .text("executor_name", executor.name())
+                        .text("framework_id", executor.frameworkId().value())
+                        .text("source", executor.source())
+                        .object("statistics", () -> numbers(out, statistics.apply(executor)))));
     }
 
     void containers(ClassicJson out, Page page) throws IOException {
         var statistics = containers.statistics();
         out.list(
                 page.of(containers.running()),
-                task -> out.object(() -> out.text("container_id", task.containerId())
-                        .text("executor_id", task.id())
-                        .text("executor_name", task.executorName())
-                        .text("framework_id", task.frameworkId())
-                        .text("source", task.id())
-                        .object("statistics", () -> numbers(out, statistics.apply(task)))
-                        .message("status", Containers.status(task))));
+                executor -> out.object(() -> out.text("container_id", executor.containerId())
+                        .text("executor_id", executor.id())
+                        .text("executor_name", executor.name())
+                        .text("framework_id", executor.frameworkId().value())
+                        .text("source", executor.source())
+                        .object("statistics", () -> numbers(out, statistics.apply(executor)))
+                        .message("status", Containers.status(executor))));
     }
 
     private static void numbers(ClassicJson out, Map<String, Number> numbers) throws IOException {

@@ -25,22 +25,22 @@ final class Containers {
     }
 
     /** Sorted by framework and task. */
-    List<TaskView> running() {
-        return agent.held(agent.image().get()).stream()
-                .filter(task -> task.held().live() && task.held().pid().isPresent())
+    List<ExecutorView> running() {
+        return ExecutorView.all(agent, agent.image().get()).stream()
+                .filter(executor -> executor.pid().isPresent())
                 .toList();
     }
 
     /** Begins to measure: what each task uses, by Mesos' names, sorted. Limits are what it was given. */
-    Function<TaskView, SortedMap<String, Number>> statistics() {
+    Function<ExecutorView, SortedMap<String, Number>> statistics() {
         var look = usage.get();
-        return task -> statistics(task, look);
+        return executor -> statistics(executor, look);
     }
 
-    private static SortedMap<String, Number> statistics(TaskView task, LongFunction<SortedMap<String, Number>> look) {
-        var statistics =
-                new TreeMap<String, Number>(look.apply(task.held().pid().orElse(0L)));
-        var given = task.resources().flattened();
+    private static SortedMap<String, Number> statistics(
+            ExecutorView executor, LongFunction<SortedMap<String, Number>> look) {
+        var statistics = new TreeMap<String, Number>(look.apply(executor.pid().orElse(0L)));
+        var given = executor.resources().flattened();
         double mem = given.units(Resources.MEM);
         statistics.put("cpus_soft_limit", given.units(Resources.CPUS));
         statistics.put("mem_limit_bytes", (long) (mem * BYTES_PER_MIB));
@@ -50,12 +50,14 @@ final class Containers {
     }
 
     /** Which container it is, and its first process. */
-    static Message status(TaskView task) {
+    static Message status(ExecutorView executor) {
         return builder("ContainerStatus")
                 .set(
                         "container_id",
-                        builder("ContainerID").set("value", task.containerId()).build())
-                .set("executor_pid", task.held().pid())
+                        builder("ContainerID")
+                                .set("value", executor.containerId())
+                                .build())
+                .set("executor_pid", executor.pid())
                 .build();
     }
 

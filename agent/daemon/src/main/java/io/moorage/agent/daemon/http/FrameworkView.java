@@ -10,7 +10,6 @@ import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.scheduler.FrameworkMessages;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,15 +25,14 @@ record FrameworkView(String id, Optional<FrameworkInfo> info) {
 
     private static final double MILLIS = 1_000;
 
-    /** @param tasks of that framework alone */
-    static FrameworkView of(String id, List<TaskView> tasks) {
+    /** Describes a framework as the most recent launch of its executors did. */
+    static FrameworkView of(String id, List<ExecutorView> executors) {
         return new FrameworkView(
                 id,
-                tasks.stream()
-                        .map(TaskView::held)
-                        .filter(held -> held.terms().framework().isPresent())
-                        .max(Comparator.comparing(held -> held.since().orElse(Instant.MIN)))
-                        .flatMap(held -> held.terms().framework()));
+                executors.stream()
+                        .filter(executor -> executor.terms().framework().isPresent())
+                        .max(Comparator.comparing(ExecutorView::since))
+                        .flatMap(executor -> executor.terms().framework()));
     }
 
     Message message() {

@@ -56,10 +56,15 @@ final class Metrics {
                 "slave/uptime_secs",
                 Duration.between(agent.started(), Instant.now()).toMillis() / 1000.0);
         snapshot.put("slave/frameworks_active", image.tasks().size());
-        long running = held.stream().filter(task -> task.held().live()).count();
+        long running = image.executors().size()
+                + held.stream()
+                        .filter(task ->
+                                task.held().live() && task.held().executorKey().isEmpty())
+                        .count();
         NEVER.forEach(name -> snapshot.put(name, 0));
         snapshot.put("slave/executors_running", running);
-        snapshot.put("slave/executors_terminated", over.size() + (held.size() - running));
+        snapshot.put(
+                "slave/executors_terminated", ExecutorView.all(agent, image).size() - running);
         snapshot.put(
                 "slave/valid_status_updates",
                 Stream.concat(held.stream(), over.stream())

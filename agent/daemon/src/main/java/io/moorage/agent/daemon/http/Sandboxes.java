@@ -119,17 +119,21 @@ final class Sandboxes implements FilePlaces {
     public SortedMap<String, String> all() {
         var all = new TreeMap<>(log.all());
         AgentImage image = agent.image().get();
-        agent.completed(image).forEach(task -> show(task, all));
-        agent.held(image).forEach(task -> show(task, all));
+        var executors = ExecutorView.all(agent, image);
+        ExecutorView.select(executors, true).forEach(executor -> show(executor, all));
+        ExecutorView.select(executors, false).forEach(executor -> show(executor, all));
         return all;
     }
 
-    private static void show(TaskView task, SortedMap<String, String> all) {
-        var directory = task.directory();
+    private static void show(ExecutorView executor, SortedMap<String, String> all) {
+        var directory = executor.directory();
         if (!directory.isEmpty()) {
             all.put(directory, directory);
             all.put(directory.substring(0, directory.lastIndexOf('/') + 1) + LATEST, directory);
-            all.put("/frameworks/%s/executors/%s/runs/latest".formatted(task.frameworkId(), task.id()), directory);
+            all.put(
+                    "/frameworks/%s/executors/%s/runs/latest"
+                            .formatted(executor.frameworkId().value(), executor.id()),
+                    directory);
         }
     }
 }

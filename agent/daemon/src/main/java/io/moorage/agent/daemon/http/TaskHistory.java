@@ -5,10 +5,12 @@ import io.moorage.agent.engine.HeldTask;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskStatus;
 import io.moorage.link.ToMaster;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +58,8 @@ public final class TaskHistory {
         if (update.status().state().terminal()) {
             var statuses = told.remove(key);
             image.task(key.frameworkId(), key.taskId())
-                    .ifPresent(held -> completed.put(key, new TaskView(held, statuses == null ? List.of() : statuses)));
+                    .ifPresent(held -> completed.put(
+                            key, new TaskView(held.withoutPayload(), statuses == null ? List.of() : statuses)));
         }
     }
 
@@ -66,7 +69,7 @@ public final class TaskHistory {
         if (statuses.size() >= HeldTask.PENDING_MAX) {
             statuses.remove(1);
         }
-        statuses.add(status);
+        statuses.add(status.withoutPayload());
         return List.copyOf(statuses);
     }
 
@@ -91,5 +94,14 @@ public final class TaskHistory {
                                 view.held().frameworkId(), view.held().taskId())
                         .isEmpty())
                 .toList();
+    }
+
+    /** Returns the sandbox of a current or recent task that ran in a custom executor. */
+    public synchronized Optional<Path> sandbox(AgentImage image, TaskKey key) {
+        return image.task(key.frameworkId(), key.taskId())
+                .or(() -> Optional.ofNullable(completed.get(key)).map(TaskView::held))
+                .filter(HeldTask::hosted)
+                .flatMap(HeldTask::container)
+                .map(container -> Path.of(container.sandbox()));
     }
 }

@@ -6,11 +6,8 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -25,17 +22,12 @@ record TaskView(HeldTask held, List<TaskStatus> statuses) {
         statuses = List.copyOf(statuses);
     }
 
-    /** By the id of their framework. */
-    static SortedMap<String, List<TaskView>> byFramework(List<TaskView> tasks) {
-        var byFramework = new TreeMap<String, List<TaskView>>();
-        tasks.forEach(task -> byFramework
-                .computeIfAbsent(task.frameworkId(), any -> new ArrayList<>())
-                .add(task));
-        return byFramework;
-    }
-
     String id() {
         return held.taskId().value();
+    }
+
+    String executorId() {
+        return held.executorKey().map(key -> key.executorId().value()).orElseGet(this::id);
     }
 
     String frameworkId() {

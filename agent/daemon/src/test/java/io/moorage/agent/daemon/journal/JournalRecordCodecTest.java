@@ -2,6 +2,7 @@ package io.moorage.agent.daemon.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.agent.engine.HeldTask;
 import io.moorage.agent.engine.JournalRecord;
 import io.moorage.api.AgentId;
@@ -12,6 +13,8 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.HealthCheck;
@@ -120,6 +123,8 @@ class JournalRecordCodecTest {
                 new JournalRecord.EndTold(FRAMEWORK, TASK),
                 new JournalRecord.ContainerEnded(FRAMEWORK, TASK, new ExitStatus.Exited(137)),
                 new JournalRecord.FrameworkShutDown(FRAMEWORK),
+                new JournalRecord.ExecutorHeld(executor()),
+                new JournalRecord.ExecutorEnded(new ContainerId("c")),
                 new JournalRecord.TaskHeld(new HeldTask(
                         FRAMEWORK,
                         TASK,
@@ -195,5 +200,17 @@ class JournalRecordCodecTest {
                         3)),
                 Optional.of(Duration.ofMillis(2500)),
                 new TreeMap<>(Map.of("x", "y")));
+    }
+
+    private static HeldExecutor executor() {
+        var resources = Resources.of(1, 32, 0);
+        var info = ExecutorInfo.process(new ExecutorId("e"), resources, CommandInfo.shell("run", Map.of()));
+        var program = TaskInfo.builder(new TaskId("e"), new AgentId("a"))
+                .executor(Optional.of(info))
+                .build();
+        var container = new ContainerConfig(
+                new ContainerId("c"), new FrameworkId("f"), program, "/sandbox", new TreeMap<>(), "token");
+        var stop = new HeldExecutor.Stop(Instant.EPOCH, StatusReason.EXECUTOR_TERMINATED, "was shut down.");
+        return new HeldExecutor(container, LaunchTerms.UNSTATED, 42, "", true, Optional.of(stop), resources, resources);
     }
 }

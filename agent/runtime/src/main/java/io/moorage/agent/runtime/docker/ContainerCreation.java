@@ -155,9 +155,20 @@ final class ContainerCreation {
         all.putAll(parameters);
         all.put("MESOS_SANDBOX", ContainerMounts.SANDBOX);
         all.put("MESOS_CONTAINER_NAME", ContainerLabels.name(config.owner(), container.containerId()));
+        if (container.task().executor().isPresent()) {
+            all.put("MESOS_DIRECTORY", ContainerMounts.SANDBOX);
+        }
         all.put(TOKEN, container.token());
         return all.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
+    }
+
+    /** Returns the body of a request that changes a container's limits. The engine ignores null values. */
+    static String update(Limits limits) {
+        var host = new HostConfig();
+        limit(host, limits);
+        return "{\"CpuShares\":%s,\"CpuQuota\":%s,\"Memory\":%s,\"MemorySwap\":%s}"
+                .formatted(host.getCpuShares(), host.getCpuQuota(), host.getMemory(), host.getMemorySwap());
     }
 }

@@ -369,4 +369,9 @@ public final class DockerContainerizer implements Containerizer {
         engine.close();
         isolators.close();
     }
+
+    @Override
+    public void grow(ContainerConfig grown, Runnable done) {
+        work.grow(grown, ContainerLabels.name(config.owner(), grown.containerId()), done);
+    }
 }

@@ -151,4 +151,9 @@ public final class DockerDiscovery implements Containerizer {
             LOG.warn("{} The agent keeps checking.", status.warning());
         }
     }
+
+    @Override
+    public synchronized void grow(ContainerConfig grown, Runnable done) {
+        runtime.ifPresentOrElse(docker -> docker.grow(grown, done), done);
+    }
 }

@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limitation;
+import io.moorage.api.isolation.Limits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,6 +44,8 @@ final class EngineWork implements AutoCloseable {
     private final ExecutorService starters;
     private final ExecutorService pullers = threads("docker-pull-", PULLS_MAX);
     private final ExecutorService orders = threads("docker-order-", ORDERS_MAX);
+    // One thread, so that smaller limits never overtake larger ones.
+    private final ExecutorService growers = threads("docker-grow-", 1);
 
     EngineWork(DockerEngine engine, IsolatorChain isolators, DockerConfig config) {
         this.engine = engine;
@@ -253,6 +256,7 @@ final class EngineWork implements AutoCloseable {
 
     @Override
     public void close() {
+        growers.shutdownNow();
         var all = List.of(starters, pullers, orders);
         all.forEach(ExecutorService::shutdownNow);
         try {
@@ -264,5 +268,22 @@ final class EngineWork implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Raises the limits of a running container. */
+    void grow(ContainerConfig container, String name, Runnable done) {
+        submit(growers, () -> {
+            try {
+                var limits = Limits.of(container.task());
+                isolators.grow(container.containerId(), limits);
+                if (!engine.post("/containers/%s/update".formatted(name), ContainerCreation.update(limits))) {
+                    LOG.warn("The Docker engine rejected new limits for container '{}'.", name);
+                }
+            } catch (EngineUnavailableException e) {
+                LOG.warn("Cannot raise the limits of container '{}': {}", name, e.getMessage());
+            } finally {
+                done.run();
+            }
+        });
     }
 }

@@ -129,4 +129,9 @@ public final class FetchingContainerizer implements Containerizer {
         fetching.clear();
         runtime.close();
     }
+
+    @Override
+    public void grow(ContainerConfig grown, Runnable done) {
+        runtime.grow(grown, done);
+    }
 }

@@ -1,11 +1,11 @@
 package io.moorage.agent.runtime.health;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.HealthCheck;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,7 @@ public final class HealthChecker implements AutoCloseable {
      * @param ip of the container's own; empty for its host's
      */
     public void watch(ContainerConfig container, String ip) {
-        watch(container, ip, container.task().healthCheck().map(HealthTally::begin));
+        watch(container, ip, HealthTally::begin);
     }
 
     /**
@@ -66,11 +67,13 @@ public final class HealthChecker implements AutoCloseable {
      * @param healthy whether it was last told to be
      */
     public void resume(ContainerConfig container, String ip, boolean healthy) {
-        watch(container, ip, container.task().healthCheck().map(check -> HealthTally.resumed(check, healthy)));
+        watch(container, ip, check -> HealthTally.resumed(check, healthy));
     }
 
-    private void watch(ContainerConfig container, String ip, Optional<HealthTally> tally) {
-        var health = tally.map(begun -> Watch.ofHealth(container, ip, begun));
+    private void watch(ContainerConfig container, String ip, Function<HealthCheck, HealthTally> tally) {
+        var health = container.task().healthChecks().stream()
+                .map(one -> Watch.ofHealth(container, ip, tally.apply(one)))
+                .toList();
         var check = container.task().check().map(info -> Watch.ofCheck(container, ip, info));
         var both = Stream.concat(health.stream(), check.stream()).toList();
         if (!both.isEmpty() && watches.putIfAbsent(container.containerId(), both) == null) {
@@ -103,7 +106,7 @@ public final class HealthChecker implements AutoCloseable {
         try {
             var result = watch.probe(commands);
             if (wanted(watch)) {
-                watch.observe(result).ifPresent(listener::on);
+                report(watch, result);
             }
         } catch (RuntimeException e) {
             LOG.error(
@@ -121,5 +124,13 @@ public final class HealthChecker implements AutoCloseable {
         watches.clear();
         timer.shutdownNow();
         probes.shutdownNow();
+    }
+
+    /** Reports every failure, but health only once all checks of the container pass. */
+    private synchronized void report(Watch watch, ProbeResult result) {
+        watch.observe(result)
+                .filter(report -> !(report instanceof HealthReport.Healthy)
+                        || watches.getOrDefault(watch.id(), List.of()).stream().allMatch(Watch::passing))
+                .ifPresent(listener::on);
     }
 }

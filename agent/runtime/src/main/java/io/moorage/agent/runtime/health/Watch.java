@@ -98,4 +98,10 @@ final class Watch {
                         result.problem().orElse("")));
         };
     }
+
+    /** Returns whether this is a passing health check, or a general check, which does not affect health. */
+    boolean passing() {
+        var now = tally;
+        return now == null || (now.everHealthy() && now.consecutiveFailures() == 0);
+    }
 }

@@ -191,4 +191,15 @@ public final class CgroupIsolator implements Isolator {
     public void close() {
         cgroups.ifPresent(Cgroups::removeIfEmpty);
     }
+
+    @Override
+    public void grow(ContainerId containerId, Limits limits) {
+        try {
+            if (cgroups.isPresent()) {
+                cgroups.get().grow(containerId, limits);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot raise the limits of container '{}': {}.", containerId.value(), e.toString());
+        }
+    }
 }

@@ -46,4 +46,9 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
 
     /** Takes the directories of the agent itself away unless containers are in them. */
     void removeIfEmpty();
+
+    /** Raises the limits of existing cgroups. */
+    default void grow(ContainerId containerId, Limits limits) throws IOException {
+        create(containerId, limits);
+    }
 }

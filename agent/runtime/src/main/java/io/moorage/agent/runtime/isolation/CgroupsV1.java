@@ -124,4 +124,13 @@ final class CgroupsV1 implements Cgroups {
     public void removeIfEmpty() {
         directories.forEach(CgroupDirectory::removeIfEmpty);
     }
+
+    @Override
+    public void grow(ContainerId containerId, Limits limits) throws IOException {
+        // The kernel rejects a memory limit above the limit of memory plus swap, so lift that one first.
+        if (limits.memBytes().isPresent()) {
+            set(containerId, "memory", "memory.memsw.limit_in_bytes", OptionalLong.of(-1));
+        }
+        create(containerId, limits);
+    }
 }

@@ -14,6 +14,7 @@ import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Limits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -393,5 +394,16 @@ public final class ProcessContainerizer implements Containerizer {
             Thread.currentThread().interrupt();
         }
         isolators.close();
+    }
+
+    @Override
+    public void grow(ContainerConfig grown, Runnable done) {
+        turns.post(() -> {
+            var container = containers.get(grown.containerId());
+            if (container != null && !container.ended()) {
+                isolators.grow(container.id(), Limits.of(grown.task()));
+            }
+            done.run();
+        });
     }
 }

@@ -250,6 +250,33 @@ class HealthCheckerTest {
         }
     }
 
+    @Test
+    void shouldReportHealthOnlyOnceAllChecksPass() throws Exception {
+        // given
+        var first = task(command("touch first"), LATE, 0);
+        var second = task(command("test -e first || exit 1; test -e second || exit 2"), LATE, 0);
+        var checks = List.of(
+                first.task().healthChecks().getFirst(),
+                second.task().healthChecks().getFirst());
+
+        // when
+        checker.watch(
+                first.withTask(first.task().toBuilder().healthChecks(checks).build()), "");
+        for (int failures = 0; failures < 3; ) {
+            var failure = next();
+            assertThat(failure).isInstanceOf(HealthReport.Unhealthy.class);
+            failures += failure.toString().contains("status 2") ? 1 : 0;
+        }
+        Files.createFile(sandbox.resolve("second"));
+        var report = next();
+        while (report instanceof HealthReport.Unhealthy) {
+            report = next();
+        }
+
+        // then
+        assertThat(report).isEqualTo(new HealthReport.Healthy(first.containerId()));
+    }
+
     private static ContainerInfo bridged(int hostPort, int containerPort) {
         var mapping = new ContainerInfo.PortMapping(hostPort, containerPort, "tcp");
         return new ContainerInfo(

@@ -1,0 +1,101 @@
+package io.moorage.agent.daemon.executor;
+
+import io.moorage.agent.engine.ExecutorEvent;
+import io.moorage.wire.Encoding;
+import io.moorage.wire.Message;
+import io.moorage.wire.RecordIo;
+import io.moorage.wire.WireCodec;
+import io.moorage.wire.WireLimits;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The event stream of one subscription. Its methods may be called on any thread; they take effect in order. */
+final class ExecutorStream {
+    private static final Logger LOG = LoggerFactory.getLogger(ExecutorStream.class);
+    private static final WireCodec CODEC = new WireCodec(WireLimits.DEFAULT);
+    private static final long UNSENT_BYTES_MAX = 64L << 20;
+    /** Shorter than the server's idle timeout. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(60);
+
+    private final Context context;
+    private final HttpServerRequest request;
+    private final Encoding encoding;
+    private final EventWriter writer;
+    private final List<Buffer> waiting = new ArrayList<>();
+    private long unsentBytes;
+    private int pauses;
+    private boolean subscribed;
+
+    ExecutorStream(Context context, HttpServerRequest request, Encoding encoding, EventWriter writer) {
+        this.context = context;
+        this.request = request;
+        this.encoding = encoding;
+        this.writer = writer;
+    }
+
+    /** Starts the response. Must be called on the request's context. */
+    void open(Runnable onClose) {
+        long timer = context.owner().setPeriodic(HEARTBEAT_INTERVAL.toMillis(), id -> write(EventWriter.HEARTBEAT));
+        request.response()
+                .setChunked(true)
+                .putHeader("content-type", encoding.mediaType())
+                .putHeader("content-encoding", "identity");
+        request.connection().closeHandler(closed -> {
+            context.owner().cancelTimer(timer);
+            onClose.run();
+        });
+    }
+
+    void send(ExecutorEvent event) {
+        context.runOnContext(run -> {
+            // Earlier events were meant for the previous stream; the engine reconciles them.
+            subscribed |= event instanceof ExecutorEvent.Subscribed;
+            if (subscribed) {
+                write(writer.write(event));
+            }
+        });
+    }
+
+    /** Holds back events until the returned action is run. */
+    Runnable pause() {
+        context.runOnContext(run -> pauses++);
+        return () -> context.runOnContext(run -> {
+            pauses--;
+            flush();
+        });
+    }
+
+    void close() {
+        context.runOnContext(run -> request.connection().close());
+    }
+
+    private void write(Message event) {
+        if (unsentBytes > UNSENT_BYTES_MAX) {
+            LOG.warn(
+                    "Disconnecting executor '{}': it does not read its events.",
+                    writer.executor().info().executorId().value());
+            subscribed = false;
+            close();
+            return;
+        }
+        var frame = Buffer.buffer(RecordIo.frame(CODEC.encode(encoding, event)));
+        unsentBytes += frame.length();
+        waiting.add(frame);
+        flush();
+    }
+
+    private void flush() {
+        if (pauses == 0 && !request.response().closed()) {
+            for (var frame : waiting) {
+                request.response().write(frame).onComplete(done -> unsentBytes -= frame.length());
+            }
+            waiting.clear();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.moorage.agent.engine;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.Disk;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerConfig.MountedVolume;
+import io.moorage.link.ToAgent;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Describes new containers: their sandbox, volumes and environment. */
+final class ContainerConfigs {
+    private final AgentConfig config;
+
+    ContainerConfigs(AgentConfig config) {
+        this.config = config;
+    }
+
+    /** Returns the container of an executor, sized for its first task. Runtimes launch it like a command task. */
+    ContainerConfig ofExecutor(Turn turn, ToAgent.Launch launch, TaskInfo first) {
+        var info = first.executor().orElseThrow();
+        var program = TaskInfo.builder(new TaskId(info.executorId().value()), first.agentId())
+                .name(info.name())
+                .resources(info.resources().plus(first.resources()))
+                .command(info.command())
+                .container(info.container())
+                .labels(info.labels())
+                .executor(first.executor())
+                .build();
+        var container = ofTask(turn, launch.frameworkId(), program);
+        boolean checkpoint = launch.terms()
+                .framework()
+                .map(framework -> framework.profile().checkpoint())
+                .orElse(true);
+        long graceMillis = HeldExecutor.gracePeriod(info).toMillis();
+        var environment = new TreeMap<>(container.environment());
+        environment.remove("MESOS_TASK_ID");
+        environment.put("MESOS_EXECUTOR_ID", info.executorId().value());
+        environment.put("MESOS_SLAVE_ID", first.agentId().value());
+        environment.put("MESOS_DIRECTORY", container.sandbox());
+        environment.put(
+                "MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD",
+                graceMillis % 1000 == 0 ? graceMillis / 1000 + "secs" : graceMillis + "ms");
+        environment.put("MESOS_HTTP_COMMAND_EXECUTOR", "0");
+        environment.put("LIBPROCESS_PORT", "0");
+        environment.put("MESOS_CHECKPOINT", checkpoint ? "1" : "0");
+        if (checkpoint) {
+            environment.put("MESOS_RECOVERY_TIMEOUT", "15mins");
+            environment.put("MESOS_SUBSCRIPTION_BACKOFF_MAX", "2secs");
+        }
+        environment.putAll(info.command().environment());
+        return container.withEnvironment(environment);
+    }
+
+    ContainerConfig ofTask(Turn turn, FrameworkId frameworkId, TaskInfo task) {
+        var containerId = new ContainerId(turn.entropy().uuid());
+        var sandbox = SandboxLayout.sandbox(
+                config.workDir(), turn.agentId().orElseThrow(), frameworkId, task.taskId(), containerId);
+        return new ContainerConfig(
+                containerId,
+                frameworkId,
+                task,
+                sandbox,
+                volumes(task),
+                environment(turn, frameworkId, task, sandbox),
+                turn.entropy().token());
+    }
+
+    private List<MountedVolume> volumes(TaskInfo task) {
+        return task.resources().persistentVolumes().special().stream()
+                .map(volume -> new MountedVolume(
+                        VolumeLayout.path(config.workDir(), volume.kind()),
+                        volume.kind().disk().flatMap(Disk::volume).orElseThrow().containerPath()))
+                .toList();
+    }
+
+    /** The operator's, then ours, then the task's own, which wins; nothing of the agent's own environment. */
+    private SortedMap<String, String> environment(Turn turn, FrameworkId frameworkId, TaskInfo task, String sandbox) {
+        var environment = new TreeMap<>(config.environment());
+        environment.put("MESOS_SANDBOX", sandbox);
+        environment.put("MESOS_TASK_ID", task.taskId().value());
+        environment.put("MESOS_AGENT_ID", turn.agentId().orElseThrow().value());
+        environment.put("MESOS_FRAMEWORK_ID", frameworkId.value());
+        environment.putAll(task.command().environment());
+        return environment;
+    }
+}

@@ -1,0 +1,139 @@
+package io.moorage.agent.engine;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.Resources;
+import io.moorage.api.StatusReason;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Delivers tasks and kills to custom executors, and records the statuses of their tasks. */
+final class ExecutorTasks {
+    private final Streams streams;
+    private final Session session;
+    /** The subscribed executors, each with the resources that its container is known to have. */
+    private final Map<ContainerId, Resources> connected = new HashMap<>();
+    /** The tasks that wait for their executor to subscribe, in launch order. */
+    private final Set<TaskKey> queued = new LinkedHashSet<>();
+
+    ExecutorTasks(Streams streams, Session session) {
+        this.streams = streams;
+        this.session = session;
+    }
+
+    /** Queues the tasks of an executor that had not subscribed before the agent restarted. */
+    void recover(Turn turn, HeldExecutor executor) {
+        if (!executor.subscribed()) {
+            turn.image().tasksOf(executor).forEach(held -> queued.add(held.key()));
+        }
+    }
+
+    void connect(HeldExecutor executor) {
+        connected.put(
+                executor.containerId(),
+                executor.container().task().resources().flattened().scalars());
+    }
+
+    /** Returns whether the executor was connected. */
+    boolean disconnect(HeldExecutor executor) {
+        return connected.remove(executor.containerId()) != null;
+    }
+
+    boolean isConnected(HeldExecutor executor) {
+        return connected.containsKey(executor.containerId());
+    }
+
+    /** Sends an event, or drops it if the executor is not connected. */
+    void send(Turn turn, HeldExecutor executor, ExecutorEvent event) {
+        if (isConnected(executor)) {
+            turn.order(new AgentOutput.ToExecutor(executor.containerId(), event));
+        }
+    }
+
+    void launch(Turn turn, HeldExecutor executor, List<TaskInfo> tasks) {
+        tasks.forEach(task -> queued.add(new TaskKey(executor.key().frameworkId(), task.taskId())));
+        if (isConnected(executor)) {
+            deliver(turn, executor);
+        }
+    }
+
+    /** Catches up a subscribing executor: drops the tasks lost on their way, repeats kills, delivers new tasks. */
+    void reconcile(Turn turn, HeldExecutor executor, Set<TaskId> received) {
+        for (var held : turn.image().tasksOf(executor)) {
+            if (held.state() == TaskState.TASK_STAGING
+                    && !queued.contains(held.key())
+                    && !received.contains(held.taskId())) {
+                orphan(
+                        turn,
+                        held,
+                        StatusReason.AGENT_RESTARTED,
+                        "The executor reconnected without having received the task. Launch it again.");
+            } else if (held.killDeadline().isPresent()) {
+                send(turn, executor, new ExecutorEvent.Kill(held.taskId(), Optional.empty()));
+            }
+        }
+        deliver(turn, executor);
+    }
+
+    private void deliver(Turn turn, HeldExecutor executor) {
+        if (!executor.peak().equals(connected.put(executor.containerId(), executor.peak()))) {
+            turn.order(new AgentOutput.Grow(executor.grown()));
+        }
+        var tasks = queued.stream()
+                .flatMap(key -> turn.image().task(key).stream())
+                .filter(held -> held.executorKey().equals(Optional.of(executor.key())))
+                .toList();
+        tasks.forEach(held -> queued.remove(held.key()));
+        tasks.forEach(held ->
+                send(turn, executor, new ExecutorEvent.Launch(held.task().orElseThrow())));
+    }
+
+    /** Asks the executor to kill a task. As in Mesos, nothing forces it to: that would kill its other tasks. */
+    void kill(Turn turn, HeldExecutor executor, HeldTask held, Optional<Duration> gracePeriod) {
+        if (held.killDeadline().isEmpty()) {
+            turn.journal(new JournalRecord.KillAsked(held.frameworkId(), held.taskId(), turn.now()));
+        }
+        if (queued.contains(held.key())) {
+            orphan(
+                    turn,
+                    held.killBy(turn.now()),
+                    StatusReason.TASK_KILLED_DURING_LAUNCH,
+                    "Killed before delivery to the executor.");
+        } else {
+            send(turn, executor, new ExecutorEvent.Kill(held.taskId(), gracePeriod));
+        }
+    }
+
+    /** Stores a status unless it is a repetition or outdated. */
+    void update(Turn turn, HeldTask held, TaskStatus status) {
+        boolean outdated = status.state() == TaskState.TASK_STARTING
+                && (held.state() == TaskState.TASK_RUNNING || held.state() == TaskState.TASK_KILLING);
+        if (!outdated
+                && held.pending().stream().noneMatch(pending -> pending.uuid().equals(status.uuid()))) {
+            store(turn, held, Statuses.reported(turn, held, status));
+        }
+    }
+
+    void orphan(Turn turn, HeldTask held, StatusReason reason, String message) {
+        store(turn, held, Statuses.orphaned(turn, held, reason, message));
+    }
+
+    private void store(Turn turn, HeldTask held, TaskStatus status) {
+        queued.remove(held.key());
+        if (!turn.image().abandoned(held.key())) {
+            streams.queue(turn, session, held, status);
+        } else if (status.state().terminal()) {
+            turn.journal(new JournalRecord.ContainerEnded(held.frameworkId(), held.taskId(), new ExitStatus.Unknown()));
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.moorage.api;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Builds or copies a {@link TaskInfo}. A copy keeps every field that is not set again. */
+public final class TaskInfoBuilder {
+    private TaskId taskId;
+    private String name;
+    private AgentId agentId;
+    private Resources resources;
+    private CommandInfo command;
+    private Optional<ContainerInfo> container;
+    private Optional<HealthCheck> healthCheck;
+    private Optional<Duration> killGracePeriod;
+    private SortedMap<String, String> labels;
+    private Optional<DiscoveryInfo> discovery;
+    private Optional<Duration> maxCompletionTime;
+    private Optional<CheckInfo> check;
+    private TaskLimits limits;
+    private Optional<ExecutorInfo> executor;
+    private Blob data;
+    private List<HealthCheck> additionalHealthChecks;
+    private SortedMap<String, SecretReference> secrets;
+
+    TaskInfoBuilder(TaskInfo task) {
+        taskId = task.taskId();
+        name = task.name();
+        agentId = task.agentId();
+        resources = task.resources();
+        command = task.command();
+        container = task.container();
+        healthCheck = task.healthCheck();
+        killGracePeriod = task.killGracePeriod();
+        labels = task.labels();
+        discovery = task.discovery();
+        maxCompletionTime = task.maxCompletionTime();
+        check = task.check();
+        limits = task.limits();
+        executor = task.executor();
+        data = task.data();
+        additionalHealthChecks = task.additionalHealthChecks();
+        secrets = task.secrets();
+    }
+
+    public TaskInfoBuilder taskId(TaskId value) {
+        taskId = value;
+        return this;
+    }
+
+    public TaskInfoBuilder name(String value) {
+        name = value;
+        return this;
+    }
+
+    public TaskInfoBuilder agentId(AgentId value) {
+        agentId = value;
+        return this;
+    }
+
+    public TaskInfoBuilder resources(Resources value) {
+        resources = value;
+        return this;
+    }
+
+    public TaskInfoBuilder command(CommandInfo value) {
+        command = value;
+        return this;
+    }
+
+    public TaskInfoBuilder container(Optional<ContainerInfo> value) {
+        container = value;
+        return this;
+    }
+
+    public TaskInfoBuilder killGracePeriod(Optional<Duration> value) {
+        killGracePeriod = value;
+        return this;
+    }
+
+    public TaskInfoBuilder labels(SortedMap<String, String> value) {
+        labels = value;
+        return this;
+    }
+
+    public TaskInfoBuilder discovery(Optional<DiscoveryInfo> value) {
+        discovery = value;
+        return this;
+    }
+
+    public TaskInfoBuilder maxCompletionTime(Optional<Duration> value) {
+        maxCompletionTime = value;
+        return this;
+    }
+
+    public TaskInfoBuilder check(Optional<CheckInfo> value) {
+        check = value;
+        return this;
+    }
+
+    public TaskInfoBuilder limits(TaskLimits value) {
+        limits = value;
+        return this;
+    }
+
+    /** Runs the task in a custom executor. The task must then have no command. */
+    public TaskInfoBuilder executor(Optional<ExecutorInfo> value) {
+        executor = value;
+        return this;
+    }
+
+    /** Sets bytes for the custom executor to interpret. */
+    public TaskInfoBuilder data(Blob value) {
+        data = value;
+        return this;
+    }
+
+    /** Sets the secrets to expose, by environment variable. Masters reject them: there is no secret store yet. */
+    public TaskInfoBuilder secrets(SortedMap<String, SecretReference> value) {
+        secrets = value;
+        return this;
+    }
+
+    /** Sets all health checks. The task is healthy while all of them pass. */
+    public TaskInfoBuilder healthChecks(List<HealthCheck> all) {
+        healthCheck = all.stream().findFirst();
+        additionalHealthChecks = all.size() < 2 ? List.of() : List.copyOf(all.subList(1, all.size()));
+        return this;
+    }
+
+    public TaskInfo build() {
+        return new TaskInfo(
+                taskId,
+                name,
+                agentId,
+                resources,
+                command,
+                container,
+                healthCheck,
+                killGracePeriod,
+                labels,
+                discovery,
+                maxCompletionTime,
+                check,
+                limits,
+                executor,
+                data,
+                additionalHealthChecks,
+                secrets);
+    }
+}
