@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-mesos-driver</artifactId>
   <name>Moorage :: Mesos driver</name>
-  <description>A pure-Java replacement for the scheduler driver of libmesos.</description>
+  <description>A pure-Java replacement for the scheduler and executor drivers of libmesos.</description>
 
   <properties>
     <!-- It runs in the framework's JVM. -->

@@ -9,6 +9,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.mesos.MesosSchedulerDriver;
 import org.apache.mesos.Protos.CommandInfo;
+import org.apache.mesos.Protos.ExecutorID;
+import org.apache.mesos.Protos.ExecutorInfo;
 import org.apache.mesos.Protos.FrameworkInfo;
 import org.apache.mesos.Protos.MasterInfo;
 import org.apache.mesos.Protos.Offer;
@@ -71,6 +73,46 @@ class SchedulerDriverTest {
                     scheduler, framework.build(), moor.address().toString());
             assertThat(afterTeardown.run()).isEqualTo(Status.DRIVER_ABORTED);
             assertThat(next("error")).isEqualTo("Framework has been removed");
+        }
+    }
+
+    @Test
+    void shouldRunATaskInAJavaExecutor(@TempDir Path home) throws Exception {
+        try (var moor = new MoorUp(home)) {
+            // given
+            var driver = new MesosSchedulerDriver(
+                    scheduler,
+                    FrameworkInfo.newBuilder().setUser("").setName("echo").build(),
+                    moor.address().getAuthority());
+            driver.start();
+            var offer = nextOffer();
+            var command = "exec '%s/bin/java' -Xmx64m -cp '%s' %s"
+                    .formatted(
+                            System.getProperty("java.home"),
+                            System.getProperty("java.class.path"),
+                            EchoExecutor.class.getName());
+            var executor = ExecutorInfo.newBuilder()
+                    .setExecutorId(ExecutorID.newBuilder().setValue("echo"))
+                    .setCommand(CommandInfo.newBuilder().setValue(command));
+            var task = sleeper(offer).toBuilder()
+                    .clearCommand()
+                    .setExecutor(executor)
+                    .build();
+
+            // when
+            driver.launchTasks(List.of(offer.getId()), List.of(task));
+            awaitState(TaskState.TASK_RUNNING);
+            driver.sendFrameworkMessage(executor.getExecutorId(), offer.getSlaveId(), new byte[] {1, 2});
+            var echo = (byte[]) next("frameworkMessage");
+            driver.killTask(task.getTaskId());
+
+            // then
+            assertThat(echo).containsExactly(1, 2);
+            var killed = (TaskStatus) next("statusUpdate");
+            assertThat(killed.getState()).isEqualTo(TaskState.TASK_KILLED);
+            assertThat(killed.getSource()).isEqualTo(TaskStatus.Source.SOURCE_EXECUTOR);
+            assertThat(next("executorLost")).isEqualTo(7 << 8);
+            driver.stop();
         }
     }
 

@@ -109,4 +109,9 @@ final class Subscription implements Closeable {
         events.close();
         calls.close();
     }
+
+    /** Authenticates as an executor. */
+    void bearerToken(String token) {
+        headers.put("Authorization", "Bearer " + token);
+    }
 }
