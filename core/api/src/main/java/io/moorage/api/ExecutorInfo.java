@@ -1,12 +1,13 @@
 package io.moorage.api;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A custom executor: a program that owns a container and runs the tasks that it receives through the executor API.
+ * The owner of one or more tasks on an agent.
  *
  * @param executorId unique per framework and agent; all tasks that share it must specify an equal executor
  * @param resources allocated from the first task's launch until the executor exits, in addition to those of its tasks
@@ -14,6 +15,7 @@ import java.util.TreeMap;
  * @param shutdownGracePeriod the time between the SHUTDOWN event and SIGKILL; 5 seconds if empty
  */
 public record ExecutorInfo(
+        Type type,
         ExecutorId executorId,
         String name,
         String source,
@@ -33,6 +35,7 @@ public record ExecutorInfo(
     /** Returns an executor that runs as a process. */
     public static ExecutorInfo process(ExecutorId executorId, Resources resources, CommandInfo command) {
         return new ExecutorInfo(
+                Type.CUSTOM,
                 executorId,
                 "",
                 "",
@@ -42,5 +45,32 @@ public record ExecutorInfo(
                 Blob.EMPTY,
                 Optional.empty(),
                 new TreeMap<>());
+    }
+
+    /** Returns the built-in executor of task groups, which has no process. Its resources may be empty. */
+    public static ExecutorInfo builtIn(ExecutorId executorId, Resources resources) {
+        return new ExecutorInfo(
+                Type.DEFAULT,
+                executorId,
+                "",
+                "",
+                resources,
+                CommandInfo.shell("", Map.of()),
+                Optional.empty(),
+                Blob.EMPTY,
+                Optional.empty(),
+                new TreeMap<>());
+    }
+
+    public boolean custom() {
+        return type == Type.CUSTOM;
+    }
+
+    /** What runs the tasks. */
+    public enum Type {
+        /** The framework's program, which receives its tasks through the executor API and runs them in its container. */
+        CUSTOM,
+        /** The agent, which runs each task of a group in a container of its own. */
+        DEFAULT
     }
 }

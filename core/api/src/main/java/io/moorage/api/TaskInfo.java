@@ -37,7 +37,10 @@ public record TaskInfo(
         @Requires("health-checks") List<HealthCheck> additionalHealthChecks,
 
         @Compatible("The master rejects every task that has one.")
-        SortedMap<String, SecretReference> secrets) {
+        SortedMap<String, SecretReference> secrets,
+
+        @Requires("task-groups") List<TaskId> group,
+        @Requires("task-groups") List<SharedDirectory> sharedDirectories) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -48,6 +51,8 @@ public record TaskInfo(
         check = check == null ? Optional.empty() : check;
         limits = limits == null ? TaskLimits.NONE : limits;
         executor = executor == null ? Optional.empty() : executor;
+        group = group == null ? List.of() : List.copyOf(group);
+        sharedDirectories = sharedDirectories == null ? List.of() : List.copyOf(sharedDirectories);
         data = data == null ? Blob.EMPTY : data;
         additionalHealthChecks = additionalHealthChecks == null ? List.of() : List.copyOf(additionalHealthChecks);
         secrets = secrets == null || secrets.isEmpty()
@@ -87,7 +92,9 @@ public record TaskInfo(
                 Optional.empty(),
                 Blob.EMPTY,
                 List.of(),
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                List.of(),
+                List.of());
     }
 
     /** Creates a task with no maximum completion time, check or limits. */

@@ -24,6 +24,8 @@ public final class TaskInfoBuilder {
     private Blob data;
     private List<HealthCheck> additionalHealthChecks;
     private SortedMap<String, SecretReference> secrets;
+    private List<TaskId> group;
+    private List<SharedDirectory> sharedDirectories;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -43,6 +45,8 @@ public final class TaskInfoBuilder {
         data = task.data();
         additionalHealthChecks = task.additionalHealthChecks();
         secrets = task.secrets();
+        group = task.group();
+        sharedDirectories = task.sharedDirectories();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -130,6 +134,17 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /** Sets the IDs of all tasks in the group. The master does this; schedulers use {@code LaunchGroup}. */
+    public TaskInfoBuilder group(List<TaskId> value) {
+        group = value;
+        return this;
+    }
+
+    public TaskInfoBuilder sharedDirectories(List<SharedDirectory> value) {
+        sharedDirectories = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -148,6 +163,8 @@ public final class TaskInfoBuilder {
                 executor,
                 data,
                 additionalHealthChecks,
-                secrets);
+                secrets,
+                group,
+                sharedDirectories);
     }
 }

@@ -46,6 +46,11 @@ public final class TaskDescription {
     public static Message forExecutor(FrameworkId frameworkId, TaskInfo info, ResourceMessages.Form form) {
         return settings(builder("TaskInfo"), info)
                 .set("name", info.name())
+                .set(
+                        "command",
+                        Optional.of(info.command())
+                                .filter(command -> !command.value().isEmpty())
+                                .map(ExecutorMessages::command))
                 .set("task_id", StatusMessages.id("TaskID", info.taskId()))
                 .set("agent_id", StatusMessages.id("AgentID", info.agentId()))
                 .set("resources", ResourceMessages.write(info.resources(), form))

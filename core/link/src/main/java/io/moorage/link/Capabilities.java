@@ -13,10 +13,12 @@ public final class Capabilities {
     /** The peer lists its capabilities. Without this one, an absent name may also be a feature that is older than the list. */
     public static final String ADVERTISED = "capabilities";
 
-    public static final SortedSet<String> MASTER = sorted(Set.of(ADVERTISED, "executors", "health-checks"));
+    public static final SortedSet<String> MASTER =
+            sorted(Set.of(ADVERTISED, "executors", "health-checks", "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
-    public static final SortedSet<String> AGENT = sorted(Set.of(ADVERTISED, "executors", "health-checks"));
+    public static final SortedSet<String> AGENT =
+            sorted(Set.of(ADVERTISED, "executors", "health-checks", "task-groups"));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

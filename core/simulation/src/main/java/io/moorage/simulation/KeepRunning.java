@@ -50,6 +50,8 @@ public record KeepRunning(String name, Role role, String command, Resources reso
     static final String WANTED = "wanted";
     /** The command that makes all tasks on an agent share one custom executor. */
     static final String IN_EXECUTOR = "executor";
+    /** The command that launches the tasks of each offer as one group. */
+    static final String IN_GROUP = "group";
 
     static final ExecutorInfo EXECUTOR = ExecutorInfo.process(
             new ExecutorId("shared"), Resources.of(0.25, 32, 0), CommandInfo.shell("run", Map.of()));
@@ -185,7 +187,13 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                             ? new SchedulerCall.Decline(
                                     List.of(offer.id()), new Filters(wantsMore() ? TOO_SMALL : NOT_WANTED))
                             : new SchedulerCall.Accept(
-                                    List.of(offer.id()), List.of(new SchedulerCall.Launch(tasks)), Filters.DEFAULT));
+                                    List.of(offer.id()), List.of(operation(tasks)), Filters.DEFAULT));
+        }
+
+        private SchedulerCall.Operation operation(List<TaskInfo> tasks) {
+            return spec.command.equals(IN_GROUP)
+                    ? new SchedulerCall.LaunchGroup(ExecutorInfo.builtIn(EXECUTOR.executorId(), Resources.NONE), tasks)
+                    : new SchedulerCall.Launch(tasks);
         }
 
         private boolean wantsMore() {

@@ -12,6 +12,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -261,6 +262,7 @@ public final class SimAgent implements SimLink.End {
             case AgentOutput.Launch launch -> launch(launch.config());
             case AgentOutput.ToExecutor to ->
                 Optional.ofNullable(executors.get(to.containerId())).ifPresent(executor -> executor.on(to.event()));
+            case AgentOutput.CreateDirectory create -> {}
             case AgentOutput.Grow grow -> {}
             case AgentOutput.Signal signal -> host.signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> host.remove(remove.containerId());
@@ -358,7 +360,7 @@ public final class SimAgent implements SimLink.End {
 
     private void launch(ContainerConfig config) {
         host.launch(config);
-        if (config.task().executor().isPresent()) {
+        if (config.task().executor().filter(ExecutorInfo::custom).isPresent()) {
             executors.put(config.containerId(), new SimExecutor(world, this, config));
         }
     }

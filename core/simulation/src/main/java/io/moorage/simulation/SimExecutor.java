@@ -58,6 +58,7 @@ final class SimExecutor {
                 }
                 report(launch.task().taskId(), TaskState.TASK_RUNNING);
             }
+            case ExecutorEvent.LaunchGroup group -> group.tasks().forEach(task -> on(new ExecutorEvent.Launch(task)));
             case ExecutorEvent.Kill kill -> kill(kill.taskId());
             case ExecutorEvent.Acknowledged done -> unacknowledged.remove(done.uuid());
             case ExecutorEvent.Message message -> send(new ExecutorCall.Message(message.data()));

@@ -26,6 +26,7 @@ class ExecutorWorldsTest {
         var cluster = new SimCluster(seed, 3)
                 .keepRunning("hosted", KeepRunning.IN_EXECUTOR)
                 .keepRunning("plain", "run")
+                .keepRunning("grouped", KeepRunning.IN_GROUP)
                 .withFollower()
                 .withAgentOperator()
                 .boot();
@@ -36,6 +37,7 @@ class ExecutorWorldsTest {
         for (int round = 0; round < 30; round++) {
             cluster.run(Duration.ofSeconds(10));
             cluster.want("hosted", cluster.world().below(10));
+            cluster.want("grouped", cluster.world().below(6));
             cluster.want("plain", cluster.world().below(4));
         }
         weather.calm();

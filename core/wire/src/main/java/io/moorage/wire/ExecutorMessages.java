@@ -15,7 +15,7 @@ public final class ExecutorMessages {
     /** Describes an executor for operators, without its command and data, which may contain credentials. */
     public static Message.Builder summary(FrameworkId frameworkId, ExecutorInfo info, ResourceMessages.Form form) {
         return builder("ExecutorInfo")
-                .set("type", "CUSTOM")
+                .set("type", info.type().name())
                 .set("executor_id", StatusMessages.id("ExecutorID", info.executorId()))
                 .set("framework_id", StatusMessages.id("FrameworkID", frameworkId))
                 .set("container", info.container().map(ContainerMessages::write))

@@ -117,6 +117,7 @@ class ReplayTest {
 
         // when
         try (var cluster = new ReplayedCluster(home)) {
+            new Scenario("scheduler-07-launch-group", List.of(Kind.BIG), Map.of()).replay(cluster, differences);
             new Scenario("scheduler-12-custom-executor", List.of(Kind.BIG), Map.of()).replay(cluster, differences);
         }
 

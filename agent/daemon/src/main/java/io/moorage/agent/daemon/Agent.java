@@ -27,6 +27,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -283,6 +286,7 @@ public final class Agent implements AutoCloseable {
                 containerizers.remove(remove.containerId());
             }
             case AgentOutput.ToExecutor to -> executors.send(to.containerId(), to.event());
+            case AgentOutput.CreateDirectory create -> createDirectory(Path.of(create.path()));
             case AgentOutput.Grow grow ->
                 containerizers.grow(grow.config(), executors.pause(grow.config().containerId()));
             case AgentOutput.Recover recover -> containerizers.recover(recover);
@@ -290,6 +294,15 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());
             case AgentOutput.Stop stop -> LOG.error("{}", stop.sentence());
             case AgentOutput.Note note -> LOG.info("{}", note.sentence());
+        }
+    }
+
+    private static void createDirectory(Path path) {
+        try {
+            Files.createDirectories(path);
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-x---"));
+        } catch (IOException e) {
+            LOG.warn("Cannot create shared directory '{}', so its tasks will fail: {}", path, e.toString());
         }
     }
 

@@ -2,13 +2,21 @@ package io.moorage.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.agent.daemon.executor.ExecutorApi;
+import io.moorage.api.AgentInfo;
+import io.moorage.api.Resources;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +86,29 @@ class ExecutorApiTest {
                     .doesNotContain(token);
             assertThat(agent.call("{\"type\":\"GET_STATE\"}").body()).contains("CUSTOM");
         }
+    }
+
+    @Test
+    void shouldKeepASeparatePortAcrossRestartsAndRequireATokenIfConfigured(@TempDir Path data) throws Exception {
+        var info = new AgentInfo("h", "127.0.0.1", 1, Resources.NONE, new TreeMap<>(), "0.1");
+        var endpoints = new HashSet<String>();
+        for (int run = 0; run < 2; run++) {
+            var vertx = Vertx.vertx();
+            try (var http = HttpClient.newHttpClient()) {
+                var api = new ExecutorApi(
+                        vertx, new ExecutorApi.Config(info, data.resolve("key"), true), agent::image, input -> true);
+                var endpoint = ExecutorEndpoint.separate(vertx, api, data.resolve("port"));
+                endpoints.add(endpoint);
+                var request = HttpRequest.newBuilder(URI.create("http://" + endpoint + "/api/v1/executor"))
+                        .build();
+                assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
+                                .statusCode())
+                        .isEqualTo(401);
+            } finally {
+                vertx.close().toCompletionStage().toCompletableFuture().get();
+            }
+        }
+        assertThat(endpoints).hasSize(1);
     }
 
     private static String next(InputStream stream) throws IOException {

@@ -25,6 +25,7 @@ public final class AgentEngine {
     private final Conversions conversions;
     private final Launches launches;
     private final Kills kills;
+    private final TaskGroups groups;
     private final ExecutorTasks executorTasks;
     private final ExecutorLifecycle executors;
     private final ExecutorCalls executorCalls;
@@ -49,6 +50,7 @@ public final class AgentEngine {
         executorCalls = new ExecutorCalls(session, executorTasks, executors);
         launches = new Launches(config, streams, ended, executorTasks);
         kills = new Kills(config, timers, streams, session, executors);
+        groups = new TaskGroups(kills, executors);
         leaving = new Leaving(kills);
         frameworks = new Frameworks(streams, kills, ended, executors);
         containers = new Containers(timers, streams, kills, frameworks);
@@ -128,6 +130,7 @@ public final class AgentEngine {
         }
         kills.resume(turn);
         turn.order(new AgentOutput.Recover(turn.image().runningContainers()));
+        groups.resume(turn);
         leaving.resume(turn);
     }
 
@@ -172,7 +175,10 @@ public final class AgentEngine {
             case ToAgent.Drain drain -> leaving.drain(turn, drain);
             case ToAgent.MarkedGone gone -> leaving.markedGone(turn, session, gone);
             case ToAgent.Launch launch -> launches.launch(turn, session, launch);
-            case ToAgent.ShutdownExecutor shutdown -> executors.shutdown(turn, shutdown.executor(), Optional.empty());
+            case ToAgent.ShutdownExecutor shutdown -> {
+                executors.shutdown(turn, shutdown.executor(), Optional.empty());
+                turn.image().executor(shutdown.executor()).ifPresent(executor -> groups.settleExecutor(turn, executor));
+            }
             case ToAgent.MessageExecutor message ->
                 turn.image()
                         .executor(message.executor())
@@ -226,7 +232,9 @@ public final class AgentEngine {
     private void containerEvent(Turn turn, ContainerEvent event) {
         var executor = turn.image().executors().get(event.containerId());
         if (executor == null) {
+            var held = Optional.ofNullable(turn.image().containers().get(event.containerId()));
             containers.on(turn, session, event);
+            held.ifPresent(before -> groups.settle(turn, before));
             return;
         }
         executors.on(turn, executor, event);

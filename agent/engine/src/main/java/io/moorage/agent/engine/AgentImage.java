@@ -172,7 +172,9 @@ public record AgentImage(
                         heldTasks()
                                 .filter(held -> held.live() && !held.hosted())
                                 .flatMap(held -> held.container().stream()),
-                        heldExecutors().stream().map(HeldExecutor::grown))
+                        heldExecutors().stream()
+                                .filter(executor -> executor.info().custom())
+                                .map(HeldExecutor::grown))
                 .toList();
     }
 }

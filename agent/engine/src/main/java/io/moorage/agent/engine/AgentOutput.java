@@ -65,4 +65,7 @@ public sealed interface AgentOutput {
 
     /** Raises the limits of an executor's container. Later events for the executor must wait for that. */
     record Grow(ContainerConfig config) implements AgentOutput {}
+
+    /** Creates a directory that the next container mounts, unless it exists. */
+    record CreateDirectory(String path) implements AgentOutput {}
 }

@@ -3,11 +3,13 @@ package io.moorage.agent.engine;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Disk;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerConfig.MountedVolume;
 import io.moorage.link.ToAgent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,12 +22,15 @@ final class ContainerConfigs {
         this.config = config;
     }
 
-    /** Returns the container of an executor, sized for its first task. Runtimes launch it like a command task. */
-    ContainerConfig ofExecutor(Turn turn, ToAgent.Launch launch, TaskInfo first) {
+    /** Returns the container of an executor, sized for its first tasks. Runtimes launch it like a command task. */
+    ContainerConfig ofExecutor(Turn turn, ToAgent.Launch launch, List<TaskInfo> tasks) {
+        var first = tasks.getFirst();
         var info = first.executor().orElseThrow();
         var program = TaskInfo.builder(new TaskId(info.executorId().value()), first.agentId())
                 .name(info.name())
-                .resources(info.resources().plus(first.resources()))
+                .resources(info.resources()
+                        .plus(Resources.sum(
+                                tasks.stream().map(TaskInfo::resources).toList())))
                 .command(info.command())
                 .container(info.container())
                 .labels(info.labels())
@@ -54,6 +59,30 @@ final class ContainerConfigs {
         }
         environment.putAll(info.command().environment());
         return container.withEnvironment(environment);
+    }
+
+    /** Returns the container of a task of the built-in executor, and orders its shared directories. */
+    ContainerConfig ofMember(Turn turn, HeldExecutor executor, TaskInfo task) {
+        var own = ofTask(turn, executor.key().frameworkId(), task);
+        var persistent = volumes(task.with(executor.info().resources()));
+        var volumes = new ArrayList<>(own.volumes());
+        for (var shared : task.sharedDirectories()) {
+            var volume = persistent.stream()
+                    .filter(one -> one.containerPath().equals(shared.name()))
+                    .map(MountedVolume::hostPath)
+                    .findFirst();
+            var path = volume.orElse(executor.container().sandbox() + "/" + shared.name());
+            if (volume.isEmpty()) {
+                turn.order(new AgentOutput.CreateDirectory(path));
+            }
+            volumes.add(new MountedVolume(path, shared.containerPath()));
+        }
+        var environment = new TreeMap<>(own.environment());
+        environment.putIfAbsent(
+                "MESOS_EXECUTOR_ID", executor.info().executorId().value());
+        environment.putIfAbsent("MESOS_CONTAINER_IP", turn.ip());
+        return new ContainerConfig(
+                own.containerId(), own.frameworkId(), task, own.sandbox(), volumes, environment, own.token());
     }
 
     ContainerConfig ofTask(Turn turn, FrameworkId frameworkId, TaskInfo task) {

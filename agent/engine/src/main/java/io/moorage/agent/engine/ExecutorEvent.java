@@ -5,6 +5,7 @@ import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** An event for a subscribed custom executor. */
@@ -14,6 +15,13 @@ public sealed interface ExecutorEvent {
 
     /** The executor must run the task. */
     record Launch(TaskInfo task) implements ExecutorEvent {}
+
+    /** The executor must run all the tasks. */
+    record LaunchGroup(List<TaskInfo> tasks) implements ExecutorEvent {
+        public LaunchGroup {
+            tasks = List.copyOf(tasks);
+        }
+    }
 
     /** The executor must kill the task. */
     record Kill(TaskId taskId, Optional<Duration> gracePeriod) implements ExecutorEvent {}

@@ -139,8 +139,15 @@ final class ExecutorLifecycle {
     }
 
     private void sigkill(Turn turn, HeldExecutor executor) {
-        turn.order(new AgentOutput.Signal(executor.containerId(), SignalNames.SIGKILL));
+        if (executor.info().custom()) {
+            turn.order(new AgentOutput.Signal(executor.containerId(), SignalNames.SIGKILL));
+        }
         setTimer(executor, turn.now().plus(Kills.SIGKILL_AGAIN));
+    }
+
+    /** Removes a built-in executor whose last task has terminated. */
+    void complete(Turn turn, HeldExecutor executor) {
+        ended(turn, executor, new ExitStatus.Exited(0), StatusReason.EXECUTOR_TERMINATED, "has no tasks left.");
     }
 
     private void ended(Turn turn, HeldExecutor executor, ExitStatus exit, StatusReason reason, String cause) {

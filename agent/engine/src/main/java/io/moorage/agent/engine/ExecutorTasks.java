@@ -33,7 +33,7 @@ final class ExecutorTasks {
 
     /** Queues the tasks of an executor that had not subscribed before the agent restarted. */
     void recover(Turn turn, HeldExecutor executor) {
-        if (!executor.subscribed()) {
+        if (!executor.subscribed() && executor.info().custom()) {
             turn.image().tasksOf(executor).forEach(held -> queued.add(held.key()));
         }
     }
@@ -94,8 +94,15 @@ final class ExecutorTasks {
                 .filter(held -> held.executorKey().equals(Optional.of(executor.key())))
                 .toList();
         tasks.forEach(held -> queued.remove(held.key()));
-        tasks.forEach(held ->
-                send(turn, executor, new ExecutorEvent.Launch(held.task().orElseThrow())));
+        for (var unit : TaskGroups.split(
+                tasks.stream().flatMap(held -> held.task().stream()).toList())) {
+            send(
+                    turn,
+                    executor,
+                    unit.getFirst().group().isEmpty()
+                            ? new ExecutorEvent.Launch(unit.getFirst())
+                            : new ExecutorEvent.LaunchGroup(unit));
+        }
     }
 
     /** Asks the executor to kill a task. As in Mesos, nothing forces it to: that would kill its other tasks. */
@@ -109,6 +116,12 @@ final class ExecutorTasks {
                     held.killBy(turn.now()),
                     StatusReason.TASK_KILLED_DURING_LAUNCH,
                     "Killed before delivery to the executor.");
+            TaskGroups.members(turn, held)
+                    .forEach(member -> orphan(
+                            turn,
+                            member.killBy(turn.now()),
+                            StatusReason.TASK_KILLED_DURING_LAUNCH,
+                            "A task of the group was killed before delivery to the executor."));
         } else {
             send(turn, executor, new ExecutorEvent.Kill(held.taskId(), gracePeriod));
         }

@@ -112,12 +112,17 @@ public record HeldTask(
 
     /** Returns whether a custom executor runs this task, so that {@link #container} belongs to the executor. */
     public boolean hosted() {
-        return task.flatMap(TaskInfo::executor).isPresent();
+        return task.flatMap(TaskInfo::executor).filter(ExecutorInfo::custom).isPresent();
     }
 
     /** Returns the executor that the task specifies; empty for a command task. */
     public Optional<ExecutorKey> executorKey() {
         return task.flatMap(TaskInfo::executor).map(info -> new ExecutorKey(frameworkId, info.executorId()));
+    }
+
+    /** Returns the IDs of the tasks that were launched together with this one; empty outside a group. */
+    List<TaskId> group() {
+        return task.map(TaskInfo::group).orElse(List.of());
     }
 
     TaskKey key() {

@@ -3,12 +3,14 @@ package io.moorage.agent.engine;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.util.ArrayList;
@@ -34,14 +36,29 @@ final class Launches {
 
     void launch(Turn turn, Session session, ToAgent.Launch launch) {
         var accepted = new ArrayList<TaskId>();
-        for (var task : launch.tasks()) {
-            var key = new TaskKey(launch.frameworkId(), task.taskId());
-            var known = turn.image().task(key);
-            if (known.isPresent()) {
-                known.flatMap(HeldTask::container).ifPresent(config -> accepted.add(task.taskId()));
-                streams.sendHead(turn, session, key);
-            } else if (start(turn, session, launch, task)) {
-                accepted.add(task.taskId());
+        for (var unit : TaskGroups.split(launch.tasks())) {
+            var fresh = new ArrayList<TaskInfo>();
+            for (var task : unit) {
+                var key = new TaskKey(launch.frameworkId(), task.taskId());
+                var known = turn.image().task(key);
+                if (known.isPresent()) {
+                    known.flatMap(HeldTask::container).ifPresent(config -> accepted.add(task.taskId()));
+                    streams.sendHead(turn, session, key);
+                } else {
+                    fresh.add(task);
+                }
+            }
+            if (fresh.size() < unit.size()) {
+                drop(
+                        turn,
+                        session,
+                        launch,
+                        fresh,
+                        new Refusal(
+                                StatusReason.TASK_GROUP_INVALID,
+                                "Cannot launch the task group: one of its IDs is in use on the agent."));
+            } else if (start(turn, session, launch, unit)) {
+                unit.forEach(task -> accepted.add(task.taskId()));
             }
         }
         for (var id : launch.newExecutors()) {
@@ -57,49 +74,72 @@ final class Launches {
     }
 
     /** Starts a task, or says why not; returns whether it will run. */
-    private boolean start(Turn turn, Session session, ToAgent.Launch launch, TaskInfo task) {
-        var key = new TaskKey(launch.frameworkId(), task.taskId());
-        var once = saidOnce(turn, session, key, task).or(() -> executorRefusal(turn, launch, task));
+    private boolean start(Turn turn, Session session, ToAgent.Launch launch, List<TaskInfo> unit) {
+        var first = unit.getFirst();
+        long weight = unit.stream().mapToLong(ListWeight::of).sum()
+                + first.executor().map(ListWeight::of).orElse(0L);
+        var once = unit.stream()
+                .flatMap(task ->
+                        saidOnce(turn, session, new TaskKey(launch.frameworkId(), task.taskId()), unit.size(), weight)
+                                .stream())
+                .findFirst()
+                .or(() -> executorRefusal(turn, launch, first));
         if (once.isPresent()) {
-            var status = Statuses.dropped(
-                    turn,
-                    task.taskId(),
-                    once.orElseThrow().reason(),
-                    once.orElseThrow().sentence(),
-                    false);
-            session.send(
-                    turn,
-                    new ToMaster.StatusUpdates(
-                            List.of(new ToMaster.StatusUpdate(launch.frameworkId(), status, TaskState.TASK_DROPPED))));
+            drop(turn, session, launch, unit, once.get());
             return false;
         }
+        var needed =
+                Resources.sum(unit.stream().map(TaskInfo::resources).toList()).withSharedOnce();
         var lack = lack(
                 turn,
                 launch.agentVersion(),
-                task,
-                newExecutor(turn, launch, task)
-                        .map(info -> info.resources().plus(task.resources()))
-                        .orElse(task.resources()));
+                first,
+                newExecutor(turn, launch, first)
+                        .map(info -> info.resources().plus(needed))
+                        .orElse(needed));
         if (lack.isPresent()) {
-            var status = Statuses.dropped(turn, task.taskId(), StatusReason.INVALID_OFFERS, lack.orElseThrow(), true);
-            turn.journal(new JournalRecord.LaunchRefused(launch.frameworkId(), task, status));
-            streams.sendHead(turn, session, key);
+            for (var task : unit) {
+                var status =
+                        Statuses.dropped(turn, task.taskId(), StatusReason.INVALID_OFFERS, lack.orElseThrow(), true);
+                turn.journal(new JournalRecord.LaunchRefused(launch.frameworkId(), task, status));
+                streams.sendHead(turn, session, new TaskKey(launch.frameworkId(), task.taskId()));
+            }
             return false;
         }
-        if (task.executor().isPresent()) {
-            startInExecutor(turn, launch, task);
-            return true;
+        if (first.executor().isPresent()) {
+            startInExecutor(turn, launch, unit);
+        } else {
+            startContainer(turn, launch, containers.ofTask(turn, launch.frameworkId(), first));
         }
-        var container = containers.ofTask(turn, launch.frameworkId(), task);
+        return true;
+    }
+
+    private static void startContainer(Turn turn, ToAgent.Launch launch, ContainerConfig container) {
         turn.journal(new JournalRecord.LaunchAccepted(container, launch.terms()));
         turn.order(new AgentOutput.Launch(container));
-        return true;
+    }
+
+    private static void drop(Turn turn, Session session, ToAgent.Launch launch, List<TaskInfo> tasks, Refusal refusal) {
+        for (var task : tasks) {
+            var status = Statuses.dropped(turn, task.taskId(), refusal.reason(), refusal.sentence(), false);
+            boolean aware = launch.terms()
+                    .framework()
+                    .map(FrameworkInfo::partitionAware)
+                    .orElse(true);
+            if (!aware && task.executor().isPresent()) {
+                status = status.with(TaskState.TASK_LOST, status.reason(), status.message());
+            }
+            session.send(
+                    turn,
+                    new ToMaster.StatusUpdates(
+                            List.of(new ToMaster.StatusUpdate(launch.frameworkId(), status, status.state()))));
+        }
     }
 
     private record Refusal(StatusReason reason, String sentence) {}
 
     /** Refusals that no stream keeps: there is no room for one, or nobody to acknowledge it. */
-    private Optional<Refusal> saidOnce(Turn turn, Session session, TaskKey key, TaskInfo info) {
+    private Optional<Refusal> saidOnce(Turn turn, Session session, TaskKey key, int count, long weight) {
         var task = key.taskId().value();
         if (!session.registered() || turn.agentId().isEmpty()) {
             return Optional.of(new Refusal(
@@ -124,16 +164,13 @@ final class Launches {
                     "Cannot launch task '%s': a task with the same ID terminated less than %d s ago. Use a unique ID for each task."
                             .formatted(task, EndedTasks.KEPT.toSeconds())));
         }
-        if (turn.image().taskCount() >= config.tasksMax()) {
+        if (turn.image().taskCount() + count > config.tasksMax()) {
             return Optional.of(new Refusal(
                     StatusReason.INVALID_OFFERS,
                     "Cannot launch task '%s': this agent has reached its task limit (%d)."
                             .formatted(task, config.tasksMax())));
         }
-        if (turn.image().listWeight()
-                        + ListWeight.of(info)
-                        + info.executor().map(ListWeight::of).orElse(0L)
-                > ListWeight.MAX) {
+        if (turn.image().listWeight() + weight > ListWeight.MAX) {
             return Optional.of(new Refusal(
                     StatusReason.INVALID_OFFERS,
                     "Cannot launch task '%s': the task list of this agent would exceed its size limit of %d bytes."
@@ -158,16 +195,23 @@ final class Launches {
                 .map(lack -> "Cannot launch task '%s': %s. Wait for another offer.".formatted(id, lack));
     }
 
-    private void startInExecutor(Turn turn, ToAgent.Launch launch, TaskInfo task) {
-        if (newExecutor(turn, launch, task).isPresent()) {
-            var container = containers.ofExecutor(turn, launch, task);
+    private void startInExecutor(Turn turn, ToAgent.Launch launch, List<TaskInfo> unit) {
+        var first = unit.getFirst();
+        newExecutor(turn, launch, first).ifPresent(info -> {
+            var container = containers.ofExecutor(turn, launch, unit);
             turn.journal(new JournalRecord.ExecutorHeld(HeldExecutor.launched(container, launch.terms())));
-            turn.order(new AgentOutput.Launch(container));
+            if (info.custom()) {
+                turn.order(new AgentOutput.Launch(container));
+            }
+        });
+        var executor = executor(turn, launch, first).orElseThrow();
+        if (!executor.info().custom()) {
+            unit.forEach(task -> startContainer(turn, launch, containers.ofMember(turn, executor, task)));
+            return;
         }
-        var shared = executor(turn, launch, task).orElseThrow().container();
-        turn.journal(new JournalRecord.LaunchAccepted(
-                shared.withEnvironment(new TreeMap<>()).withTask(task), launch.terms()));
-        executorTasks.launch(turn, executor(turn, launch, task).orElseThrow(), List.of(task));
+        var shared = executor.container().withEnvironment(new TreeMap<>());
+        unit.forEach(task -> turn.journal(new JournalRecord.LaunchAccepted(shared.withTask(task), launch.terms())));
+        executorTasks.launch(turn, executor(turn, launch, first).orElseThrow(), unit);
     }
 
     /** Rejects a task whose executor has exited since the offer: the master allocated nothing to a new one. */

@@ -28,6 +28,10 @@ final class ListWeight {
                 + bytes(task.resources().toString()) * 2
                 + bytes(task.command())
                 + task.data().length()
+                + task.group().stream().mapToLong(id -> bytes(id.value())).sum()
+                + task.sharedDirectories().stream()
+                        .mapToLong(shared -> bytes(shared.toString()))
+                        .sum()
                 + task.executor().map(ListWeight::of).orElse(0L)
                 + bytes(task.labels())
                 + task.discovery().map(discovery -> bytes(discovery.toString())).orElse(0L)

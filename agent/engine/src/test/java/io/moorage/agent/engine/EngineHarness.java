@@ -216,6 +216,7 @@ final class EngineHarness {
             case AgentOutput.ToExecutor to ->
                 Stream.of("executor:" + to.event().getClass().getSimpleName());
             case AgentOutput.Grow grow -> Stream.of("grow");
+            case AgentOutput.CreateDirectory create -> Stream.of("mkdir");
             case AgentOutput.Stop stop -> Stream.of("stop");
             case AgentOutput.Note note -> Stream.of("note");
         };

@@ -277,6 +277,7 @@ final class RestartWorld {
             case AgentOutput.CloseLink close -> linked = linked && close.linkId() != link;
             case AgentOutput.WatchHealth watch -> {}
             case AgentOutput.ToExecutor to -> {}
+            case AgentOutput.CreateDirectory create -> {}
             case AgentOutput.Grow grow -> {}
             case AgentOutput.UnwatchHealth unwatch -> {}
             case AgentOutput.Note note -> {}

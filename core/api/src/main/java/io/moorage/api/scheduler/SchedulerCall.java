@@ -19,6 +19,7 @@ import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -175,7 +176,12 @@ public sealed interface SchedulerCall {
     record Respond(RequestId requestId, Response response) implements SchedulerCall {}
 
     /** An action that an {@link Accept} performs on the offered resources. */
-    sealed interface Operation {}
+    sealed interface Operation {
+        /** Returns the tasks that this operation launches. */
+        default List<TaskInfo> tasks() {
+            return List.of();
+        }
+    }
 
     /**
      * Reserves or unreserves resources, or creates, destroys, grows or shrinks volumes. Operations run in order, each
@@ -210,6 +216,18 @@ public sealed interface SchedulerCall {
                 throw new IllegalArgumentException("A message must have at most %d bytes; got %d."
                         .formatted(ExecutorInfo.MESSAGE_BYTES_MAX, data.length()));
             }
+        }
+    }
+
+    /** Launches all tasks or none. The built-in executor kills the whole group when one task fails or is killed. */
+    @TypeName("LaunchGroup")
+    @Compatible("Only used by schedulers that launch task groups.")
+    record LaunchGroup(ExecutorInfo executor, List<TaskInfo> tasks) implements Operation {
+        public static final int TASKS_MAX = 128;
+
+        public LaunchGroup {
+            Objects.requireNonNull(executor);
+            tasks = List.copyOf(tasks);
         }
     }
 }

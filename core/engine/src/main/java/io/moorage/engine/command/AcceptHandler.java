@@ -8,6 +8,7 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
@@ -122,6 +123,8 @@ final class AcceptHandler {
             switch (operation) {
                 case Launch launch ->
                     launch.tasks().forEach(task -> drop(view, draft, frameworkId, task, problem, now));
+                case SchedulerCall.LaunchGroup group ->
+                    group.tasks().forEach(task -> drop(view, draft, frameworkId, task, problem, now));
                 case Convert convert -> {
                     var sentence = "Cannot apply an operation: %s. Wait for the next offer.".formatted(problem);
                     OperationStatuses.failed(view, draft, frameworkId, convert, state, sentence, Optional.empty());

@@ -1,5 +1,6 @@
 package io.moorage.engine.command;
 
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
@@ -9,6 +10,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.RunningExecutor;
 import java.time.Duration;
@@ -32,7 +34,7 @@ final class ExecutorLaunches {
     /** Returns why an otherwise valid task cannot run in its executor, given what is left of the offer. */
     Optional<String> problem(TaskInfo task, Resources left) {
         return task.executor()
-                .flatMap(info -> taskProblem(task)
+                .flatMap(info -> (info.custom() ? taskProblem(task) : memberProblem(task, info))
                         .or(() -> executorProblem(info, left.beside(task.resources())))
                         .map(cause -> "Cannot launch task '%s' in executor '%s': %s"
                                 .formatted(
@@ -52,8 +54,32 @@ final class ExecutorLaunches {
         return added;
     }
 
+    static Optional<String> groupProblem(SchedulerCall.LaunchGroup group) {
+        if (group.tasks().size() > SchedulerCall.LaunchGroup.TASKS_MAX) {
+            return Optional.of(
+                    "A task group may have at most %d tasks.".formatted(SchedulerCall.LaunchGroup.TASKS_MAX));
+        }
+        return group.tasks().stream()
+                .filter(task -> !task.executor().orElse(group.executor()).equals(group.executor()))
+                .findFirst()
+                .map(task -> "Task '%s' specifies an executor that differs from its group's. Remove it."
+                        .formatted(task.taskId().value()));
+    }
+
+    private static Optional<String> memberProblem(TaskInfo task, ExecutorInfo info) {
+        if (task.group().isEmpty()) {
+            return Optional.of("a DEFAULT executor runs only task groups. Use LAUNCH_GROUP.");
+        }
+        if (!info.command().value().isEmpty() || info.container().isPresent()) {
+            return Optional.of("a DEFAULT executor has no command or image. Set them on its tasks.");
+        }
+        return task.container()
+                .filter(container -> container.network() != ContainerInfo.Network.HOST)
+                .map(container -> "the tasks of a group share the host's network. Use network HOST.");
+    }
+
     private static Optional<String> taskProblem(TaskInfo task) {
-        if (!task.command().value().isEmpty()) {
+        if (task.group().isEmpty() && !task.command().value().isEmpty()) {
             return Optional.of("a task has either a command or an executor. Remove one.");
         }
         if (!task.resources().persistentVolumes().isEmpty()) {
@@ -74,7 +100,9 @@ final class ExecutorLaunches {
                     ? Optional.empty()
                     : Optional.of("it is running with a different ExecutorInfo or role. Use a new executor ID.");
         }
-        if (info.command().value().isEmpty() && info.container().isEmpty()) {
+        if (info.custom()
+                && info.command().value().isEmpty()
+                && info.container().isEmpty()) {
             return Optional.of("the executor has neither a command nor a container.");
         }
         if (info.shutdownGracePeriod().filter(Duration::isNegative).isPresent()) {

@@ -12,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.Operation;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.pcollections.HashTreePMap;
@@ -77,6 +79,7 @@ final class OfferUse {
     void apply(List<Operation> operations, TaskValidation validation, AlikeTasks alike) {
         for (var operation : operations) {
             switch (operation) {
+                case SchedulerCall.LaunchGroup group -> launchGroup(group, validation, alike);
                 case Convert convert -> convert(convert);
                 case Launch launch -> launch.tasks().forEach(task -> launch(task, validation, alike));
             }
@@ -155,31 +158,63 @@ final class OfferUse {
     }
 
     private void launch(TaskInfo task, TaskValidation validation, AlikeTasks alike) {
+        var wrong = task.group().isEmpty()
+                ? problem(task, validation, left)
+                : Optional.of("Task '%s' names a group. Launch it with LaunchGroup."
+                        .formatted(task.taskId().value()));
+        if (wrong.isEmpty()) {
+            accept(alike.of(task));
+        } else {
+            reject(task, StatusReason.TASK_INVALID, wrong.get());
+        }
+    }
+
+    private void launchGroup(SchedulerCall.LaunchGroup group, TaskValidation validation, AlikeTasks alike) {
+        var ids = List.copyOf(group.tasks().stream().map(TaskInfo::taskId).toList());
+        var members = new ArrayList<TaskInfo>();
+        var wrong = ids.stream()
+                .map(faults::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .or(() -> ExecutorLaunches.groupProblem(group));
+        var rest = left;
+        for (int i = 0; i < ids.size() && wrong.isEmpty(); i++) {
+            var member = group.tasks().get(i).toBuilder()
+                    .executor(Optional.of(group.executor()))
+                    .group(ids)
+                    .build();
+            members.add(member);
+            wrong = problem(member, validation, rest);
+            rest = wrong.isEmpty() ? rest.beside(member.resources()) : rest;
+        }
+        wrong.ifPresentOrElse(
+                message -> group.tasks().forEach(task -> reject(task, StatusReason.TASK_GROUP_INVALID, message)),
+                () -> members.forEach(member -> accept(alike.of(member))));
+    }
+
+    private Optional<String> problem(TaskInfo task, TaskValidation validation, Resources available) {
         var known = tasks.get(task.taskId());
         boolean isTaken = !taken.add(task.taskId())
                 || (known != null
                         && view.task(new TaskKey(frameworkId, task.taskId()), known)
                                 .isPresent());
-        var wrong = Optional.ofNullable(faults.get(task.taskId()))
-                .or(() -> validation.problem(task, agent.id(), isTaken, left))
-                .or(() -> executors.problem(task, left))
+        return Optional.ofNullable(faults.get(task.taskId()))
+                .or(() -> validation.problem(task, agent.id(), isTaken, available))
+                .or(() -> executors.problem(task, available))
                 .or(() -> view.capabilities().launchProblem(task, LaunchTerms.of(role, framework()), agent.info()));
-        if (wrong.isEmpty()) {
-            left = left.beside(task.resources());
-            task.executor().ifPresent(executor -> left = left.beside(executors.add(executor)));
-            launched.add(alike.of(task));
-            return;
-        }
+    }
+
+    private void accept(TaskInfo task) {
+        left = left.beside(task.resources());
+        task.executor().ifPresent(executor -> left = left.beside(executors.add(executor)));
+        launched.add(task);
+    }
+
+    private void reject(TaskInfo task, StatusReason reason, String message) {
         Outbox.update(
                 view,
                 draft,
                 frameworkId,
-                Statuses.of(
-                        task.taskId(),
-                        TaskState.TASK_ERROR,
-                        StatusReason.TASK_INVALID,
-                        wrong.get(),
-                        Optional.of(agent.id()),
-                        now));
+                Statuses.of(task.taskId(), TaskState.TASK_ERROR, reason, message, Optional.of(agent.id()), now));
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.engine.command;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Disk;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
@@ -36,6 +37,11 @@ final class TaskValidation {
         if (task.healthChecks().size() > HEALTH_CHECKS_MAX) {
             return Optional.of("Task '%s' has more than %d health checks.".formatted(id, HEALTH_CHECKS_MAX));
         }
+        if (!task.sharedDirectories().isEmpty()
+                && task.executor().map(ExecutorInfo::custom).orElse(true)) {
+            return Optional.of(
+                    "Task '%s' shares a directory, which needs a task group with a DEFAULT executor.".formatted(id));
+        }
         if (task.resources().isEmpty()) {
             return Optional.of("Task '%s' requests no resources. Request some cpus or mem.".formatted(id));
         }
@@ -51,7 +57,7 @@ final class TaskValidation {
         }
         if (task.command().value().isEmpty()
                 && task.container().isEmpty()
-                && task.executor().isEmpty()) {
+                && task.executor().filter(ExecutorInfo::custom).isEmpty()) {
             return Optional.of("Task '%s' has neither a command nor a container.".formatted(id));
         }
         if (!left.contains(task.resources())) {

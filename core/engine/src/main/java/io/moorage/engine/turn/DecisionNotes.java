@@ -7,7 +7,6 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
-import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.Suppress;
 import io.moorage.api.scheduler.SchedulerEvent.Rescind;
@@ -104,7 +103,7 @@ final class DecisionNotes {
         } else if (call instanceof Accept accept) {
             int tasks = 0;
             for (var operation : accept.operations()) {
-                tasks += operation instanceof Launch launch ? launch.tasks().size() : 0;
+                tasks += operation.tasks().size();
             }
             var what = tasks == 0 ? "operations" : tasks == 1 ? "1 task" : tasks + " tasks";
             long refuse = accept.filters().refuse().toMillis();

@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
 import io.moorage.link.ToAgent;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -25,7 +28,10 @@ class ExecutorLaunchTest {
     private static final ExecutorInfo EXECUTOR = executor(0.5);
 
     private final Scene scene = new Scene();
-    private final FakeAgent agent = scene.agent("host1").advertises("executors").register();
+    private final FakeAgent agent = scene.agent("host1")
+            .advertises("executors")
+            .advertises("task-groups")
+            .register();
     private final FakeFramework framework = scene.framework("web");
 
     @Test
@@ -66,6 +72,23 @@ class ExecutorLaunchTest {
 
         // then
         assertError("a", "'PASSWORD' refers to a secret, but this cluster has no secret store");
+    }
+
+    @Test
+    void shouldRejectAWholeGroupThatExceedsTheOffer() {
+        // given
+        var small = NewTask.named("small").on(offer()).build();
+        var large = NewTask.named("large").on(offer()).with(agent.resources()).build();
+        var group = new SchedulerCall.LaunchGroup(
+                ExecutorInfo.builtIn(new ExecutorId("g"), Resources.NONE), List.of(small, large));
+
+        // when
+        framework.call(new SchedulerCall.Accept(List.of(offer().id()), List.of(group), Filters.DEFAULT));
+
+        // then
+        assertError("small", "Task 'large' needs");
+        assertError("large", "Task 'large' needs");
+        assertThat(scene.live(agent.id()).uses()).isEmpty();
     }
 
     private void assertError(String task, String message) {

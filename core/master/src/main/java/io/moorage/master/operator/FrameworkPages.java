@@ -105,7 +105,7 @@ final class FrameworkPages {
                 .text("framework_id", executor.frameworkId().value())
                 .resources("resources", executor.info().resources())
                 .text("role", executor.role().value())
-                .text("type", "CUSTOM")
+                .text("type", executor.info().type().name())
                 .text("slave_id", placed.agentId().value())
                 .labels(executor.info().labels()));
     }

@@ -1,6 +1,8 @@
 package io.moorage.wire.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OperationId;
 import io.moorage.api.OperationState;
@@ -59,7 +61,7 @@ final class OperationMessages {
         try {
             switch (type) {
                 case "LAUNCH" -> launch(operation, of(operation, "launch").messages("task_infos"));
-                case "LAUNCH_GROUP" -> launchGroup(of(operation, "launch_group"));
+                case "LAUNCH_GROUP" -> launchGroup(operation, of(operation, "launch_group"));
                 case "RESERVE" -> convert(operation, reserve(of(operation, "reserve")));
                 case "UNRESERVE" ->
                     convert(operation, new ResourceOperation.Unreserve(read(of(operation, "unreserve"), "resources")));
@@ -83,11 +85,11 @@ final class OperationMessages {
                     "A LAUNCH operation must not have an 'id': its outcome is reported through task status updates. Remove the field.");
             return;
         }
-        operations.add(
-                new Launch(tasks.stream().flatMap(task -> task(task).stream()).toList()));
+        operations.add(new Launch(
+                tasks.stream().flatMap(task -> task(task, false).stream()).toList()));
     }
 
-    private Optional<TaskInfo> task(Message task) {
+    private Optional<TaskInfo> task(Message task, boolean grouped) {
         var agent = CallMessages.agentOrNobody(task);
         var id = CallMessages.id(task, "task_id", TaskId::new);
         if (id.isEmpty()) {
@@ -108,7 +110,7 @@ final class OperationMessages {
             if (task.has("executor")) {
                 requireOwnExecutor(task.message("executor").orElseThrow());
             }
-            return Optional.of(TaskMessages.read(id.get(), agent, task, user));
+            return Optional.of(TaskMessages.read(id.get(), agent, task, user, grouped));
         } catch (WireException e) {
             return Optional.of(faulty(id.get(), agent, String.valueOf(e.getMessage())));
         }
@@ -132,10 +134,29 @@ final class OperationMessages {
     }
 
     /** Tasks that share an executor need one. */
-    private void launchGroup(Message group) {
-        refuse(
-                group.message("task_group").orElseThrow().messages("tasks"),
-                "Moorage does not support task groups. Launch the tasks individually.");
+    private void launchGroup(Message operation, Message group) {
+        var executor = group.message("executor").orElseThrow();
+        var written = group.message("task_group").orElseThrow().messages("tasks");
+        var tasks = written.stream()
+                .flatMap(task -> task(task.toBuilder().set("executor", executor).build(), true).stream())
+                .toList();
+        if (tasks.size() < written.size()) {
+            tasks.forEach(task ->
+                    faults.put(task.taskId(), "Another task of the group is unauthorized or has an invalid ID."));
+        } else if (operation.has("id")) {
+            tasks.forEach(task ->
+                    faults.put(task.taskId(), "A LAUNCH_GROUP operation must not have an 'id'. Remove the field."));
+        } else if (written.stream()
+                .anyMatch(task -> !task.message("executor").orElse(executor).equals(executor))) {
+            tasks.forEach(task -> faults.put(
+                    task.taskId(), "A task specifies an executor that differs from its group's. Remove it."));
+        }
+        // No task has an executor only if all are faulty, and then the master rejects the group before using it.
+        var info = tasks.stream()
+                .flatMap(task -> task.executor().stream())
+                .findFirst()
+                .orElseGet(() -> ExecutorInfo.builtIn(new ExecutorId("invalid"), Resources.NONE));
+        operations.add(new SchedulerCall.LaunchGroup(info, tasks));
     }
 
     /** All of them are in error. */

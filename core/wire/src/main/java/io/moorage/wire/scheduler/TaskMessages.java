@@ -9,6 +9,7 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretReference;
+import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Scalar;
@@ -19,7 +20,9 @@ import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.WireException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,9 +48,9 @@ final class TaskMessages {
      * @param user as whom it runs; empty for as its agent does
      * @throws WireException with a sentence if it is none, or asks for what there is not
      */
-    static TaskInfo read(TaskId id, AgentId agentId, Message task, String user) throws WireException {
+    static TaskInfo read(TaskId id, AgentId agentId, Message task, String user, boolean grouped) throws WireException {
         try {
-            if (task.has("command") == task.has("executor")) {
+            if (!grouped && task.has("command") == task.has("executor")) {
                 throw new IllegalArgumentException(
                         "Task should have at least one (but not both) of CommandInfo or ExecutorInfo present");
             }
@@ -55,6 +58,10 @@ final class TaskMessages {
             task.messages("resources").forEach(TaskMessages::requireRepresentable);
             var resources = ResourceMessages.read(task.messages("resources"));
             var runAs = Optional.of(user).filter(named -> !named.isEmpty());
+            var secrets = new TreeMap<String, SecretReference>();
+            Stream.of(task.message("command"), launchedCommand(task))
+                    .flatMap(Optional::stream)
+                    .forEach(command -> secrets.putAll(secrets(command)));
             var builder = TaskInfo.builder(id, agentId);
             task.message("command")
                     .ifPresent(
@@ -69,8 +76,9 @@ final class TaskMessages {
                     .data(task.bytes("data")
                             .filter(data -> task.has("executor"))
                             .orElse(Blob.EMPTY))
-                    .secrets(launchedCommand(task).map(TaskMessages::secrets).orElseGet(TreeMap::new))
-                    .container(container(task.message("container")))
+                    .secrets(secrets)
+                    .container(container(task.message("container").map(TaskMessages::withoutShared)))
+                    .sharedDirectories(sharedDirectories(task))
                     .healthChecks(task.message("health_check").map(CheckMessages::healthCheck).stream()
                             .toList())
                     .killGracePeriod(gracePeriod(task))
@@ -235,7 +243,10 @@ final class TaskMessages {
 
     /** Returns the command that the agent runs: the task's own or its executor's. */
     private static Optional<Message> launchedCommand(Message task) {
-        return task.message("executor").orElse(task).message("command");
+        return task.message("executor")
+                .filter(executor -> executor.has("command"))
+                .orElse(task)
+                .message("command");
     }
 
     private static Stream<Message> variables(Message command) {
@@ -256,19 +267,57 @@ final class TaskMessages {
     }
 
     private static ExecutorInfo executor(Message executor, Optional<String> user) throws WireException {
-        if (executor.text("type").filter("DEFAULT"::equals).isPresent() || !executor.has("command")) {
-            throw new WireException("The 'executor' of a LAUNCH operation must have type CUSTOM and a command.");
+        boolean builtIn = executor.text("type").filter("DEFAULT"::equals).isPresent();
+        if (builtIn == executor.has("command")) {
+            throw new WireException("An executor must have either type DEFAULT or a command.");
         }
         executor.messages("resources").forEach(TaskMessages::requireRepresentable);
         return new ExecutorInfo(
+                builtIn ? ExecutorInfo.Type.DEFAULT : ExecutorInfo.Type.CUSTOM,
                 new ExecutorId(CallRules.id(executor, "executor_id").orElseThrow()),
                 executor.text("name").orElse(""),
                 executor.text("source").orElse(""),
                 ResourceMessages.read(executor.messages("resources")),
-                withoutSecrets(executor.message("command").orElseThrow()).as(user),
+                builtIn
+                        ? CommandInfo.shell("", Map.of())
+                        : withoutSecrets(executor.message("command").orElseThrow())
+                                .as(user),
                 container(executor.message("container")),
                 executor.bytes("data").orElse(Blob.EMPTY),
                 executor.message("shutdown_grace_period").map(TaskMessages::nanoseconds),
                 LabelMessages.read(executor.message("labels")));
+    }
+
+    private static List<SharedDirectory> sharedDirectories(Message task) {
+        var shared = new ArrayList<SharedDirectory>();
+        for (var volume : task.message("container")
+                .map(container -> container.messages("volumes"))
+                .orElse(List.of())) {
+            parentPath(volume).ifPresent(path -> {
+                if (volume.text("mode").filter("RO"::equals).isPresent()) {
+                    throw unserved("read-only SANDBOX_PATH volumes", "Use mode RW.");
+                }
+                shared.add(
+                        new SharedDirectory(path, volume.text("container_path").orElseThrow()));
+            });
+        }
+        return shared;
+    }
+
+    private static Message withoutShared(Message container) {
+        return container.toBuilder()
+                .set(
+                        "volumes",
+                        container.messages("volumes").stream()
+                                .filter(volume -> parentPath(volume).isEmpty())
+                                .toList())
+                .build();
+    }
+
+    private static Optional<String> parentPath(Message volume) {
+        return volume.message("source")
+                .flatMap(source -> source.message("sandbox_path"))
+                .filter(path -> path.text("type").filter("PARENT"::equals).isPresent())
+                .flatMap(path -> path.text("path"));
     }
 }

@@ -8,6 +8,8 @@ import io.moorage.api.CheckInfo;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.Resources;
+import io.moorage.api.SecretReference;
+import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
@@ -41,6 +43,22 @@ class TaskMessagesTest {
                 .isEqualTo(new TaskLimits(Optional.of(1_500L), Optional.empty()));
         assertThat(read("'limits':{'cpus':{'value':'Infinity'}}").limits().cpuThousandths())
                 .contains(TaskLimits.UNBOUNDED);
+    }
+
+    @Test
+    void shouldReadSecretReferences() throws Exception {
+        var command = "'run','environment':{'variables':[{'name':'P','secret':{'reference':{'name':'db'}}}]}";
+        var task = task(TASK.formatted("'data':''").replace("'run'", command), "");
+        assertThat(task.secrets()).containsEntry("P", new SecretReference("db", Optional.empty()));
+        assertThat(task.command().environment()).isEmpty();
+    }
+
+    @Test
+    void shouldReadSharedDirectoriesOnlyInsideTheExecutorsSandbox() throws Exception {
+        var part = "'container':{'type':'MESOS','volumes':[{'mode':'RW','container_path':'in',"
+                + "'source':{'sandbox_path':{'type':'PARENT','path':'data'}}}]}";
+        assertThat(read(part).sharedDirectories()).containsExactly(new SharedDirectory("data", "in"));
+        assertThatThrownBy(() -> read(part.replace("data", "../data"))).hasMessageContaining("slash");
     }
 
     @Test
@@ -144,6 +162,6 @@ class TaskMessagesTest {
         var text = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         var message = new WireCodec(WireLimits.DEFAULT)
                 .decode(Encoding.JSON, text, Schema.mesosV1().message("TaskInfo"));
-        return TaskMessages.read(new TaskId("t"), new AgentId("a"), message, user);
+        return TaskMessages.read(new TaskId("t"), new AgentId("a"), message, user, false);
     }
 }

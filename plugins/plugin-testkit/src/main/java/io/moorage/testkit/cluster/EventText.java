@@ -1,13 +1,10 @@
 package io.moorage.testkit.cluster;
 
 import io.moorage.api.Id;
-import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerEvent;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Events and calls as one line each, for people who read what led to a failure. */
 final class EventText {
@@ -81,9 +78,7 @@ final class EventText {
                         .formatted(
                                 ids(accept.offerIds()),
                                 list(accept.operations().stream()
-                                        .flatMap(operation -> operation instanceof Launch launch
-                                                ? launch.tasks().stream()
-                                                : Stream.<TaskInfo>empty())
+                                        .flatMap(operation -> operation.tasks().stream())
                                         .map(task -> "launch " + task.taskId().value())
                                         .toList()));
             case SchedulerCall.Decline decline ->

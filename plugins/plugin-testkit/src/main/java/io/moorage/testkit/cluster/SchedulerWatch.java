@@ -13,7 +13,6 @@ import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
-import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import java.io.PrintWriter;
@@ -106,8 +105,8 @@ final class SchedulerWatch {
         if (call instanceof Accept accept) {
             var left = take(accept.offerIds());
             for (var operation : accept.operations()) {
-                if (operation instanceof Launch launch) {
-                    for (var task : launch.tasks()) {
+                if (!operation.tasks().isEmpty()) {
+                    for (var task : operation.tasks()) {
                         left = launch(task, left);
                     }
                 }

@@ -45,6 +45,20 @@ record EventWriter(HeldExecutor executor, AgentInfo agent) {
                         "launch",
                         builder("executor.Event.Launch")
                                 .set("task", TaskDescription.forExecutor(frameworkId, launch.task(), form)));
+            case ExecutorEvent.LaunchGroup group ->
+                event(
+                        "launch_group",
+                        builder("executor.Event.LaunchGroup")
+                                .set(
+                                        "task_group",
+                                        builder("TaskGroupInfo")
+                                                .set(
+                                                        "tasks",
+                                                        group.tasks().stream()
+                                                                .map(task -> TaskDescription.forExecutor(
+                                                                        frameworkId, task, form))
+                                                                .toList())
+                                                .build()));
             case ExecutorEvent.Kill kill ->
                 event(
                         "kill",

@@ -127,7 +127,9 @@ public final class ExecutorApi {
         } catch (WireException | IllegalArgumentException e) {
             return Optional.of(new Refused(400, "Failed to validate Executor::Call: " + e.getMessage()));
         }
-        var executor = image.get().executor(CallReader.executor(message));
+        var executor = image.get()
+                .executor(CallReader.executor(message))
+                .filter(held -> held.info().custom());
         if (executor.isEmpty()) {
             return Optional.of(new Refused(400, "Executor cannot be found"));
         }

@@ -27,6 +27,7 @@ final class Containers {
     /** Sorted by framework and task. */
     List<ExecutorView> running() {
         return ExecutorView.all(agent, agent.image().get()).stream()
+                .flatMap(ExecutorView::containers)
                 .filter(executor -> executor.pid().isPresent())
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.moorage.agent.daemon.http;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
@@ -47,7 +48,9 @@ record ExecutorView(
         var all = new LinkedHashMap<String, ExecutorView>();
         for (var executor : image.heldExecutors()) {
             if (agent.shown().test(executor.key().frameworkId())) {
-                var run = executor.containerId().value();
+                var run = executor.info().custom()
+                        ? executor.containerId().value()
+                        : executor.key().toString();
                 all.put(run, of(executor, held.getOrDefault(run, List.of()), past.getOrDefault(run, List.of())));
             }
         }
@@ -77,14 +80,24 @@ record ExecutorView(
                 .orElse(Instant.MIN);
     }
 
+    /** Returns one entry for each container: the built-in executor has none, but each of its tasks has one. */
+    Stream<ExecutorView> containers() {
+        return info.map(ExecutorInfo::custom).orElse(true)
+                ? Stream.of(this)
+                : tasks.stream().map(task -> of(task, List.of(task), List.of()));
+    }
+
+    private static String run(TaskView task) {
+        return task.held()
+                .executorKey()
+                .filter(key -> !task.held().hosted())
+                .map(ExecutorKey::toString)
+                .orElse(task.containerId().isEmpty() ? task.frameworkId() + "/" + task.id() : task.containerId());
+    }
+
     private static Map<String, List<TaskView>> byExecutor(List<TaskView> tasks) {
         return tasks.stream()
-                .collect(Collectors.groupingBy(
-                        task -> task.containerId().isEmpty()
-                                ? task.frameworkId() + "/" + task.id()
-                                : task.containerId(),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
+                .collect(Collectors.groupingBy(ExecutorView::run, LinkedHashMap::new, Collectors.toList()));
     }
 
     private static ExecutorView of(HeldExecutor executor, List<TaskView> tasks, List<TaskView> past) {
@@ -120,7 +133,7 @@ record ExecutorView(
                 task.containerId(),
                 task.directory(),
                 held.pid().filter(pid -> held.live()),
-                info.map(ExecutorInfo::resources).orElseGet(task::resources),
+                info.filter(ExecutorInfo::custom).map(ExecutorInfo::resources).orElseGet(task::resources),
                 info.isPresent() ? info.get().labels() : task.labels(),
                 tasks.isEmpty(),
                 tasks,

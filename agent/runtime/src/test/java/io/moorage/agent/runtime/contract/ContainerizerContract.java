@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +84,25 @@ public abstract class ContainerizerContract {
         assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(7));
         assertThat(events.of(task.containerId()))
                 .hasExactlyElementsOfTypes(ContainerEvent.Started.class, ContainerEvent.Exited.class);
+    }
+
+    @Test
+    void shouldLetAContainerUseTheMemoryThatItHasGrownTo() throws Exception {
+        // given
+        var line =
+                "while [ ! -e ${MESOS_SANDBOX:-.}/go ]; do sleep 0.02; done; dd if=/dev/zero of=/dev/null bs=64M count=1";
+        var small = config(CommandInfo.shell(line, Map.of()), path(), Resources.of(0.1, 16, 0));
+        containerizer.launch(small);
+        events.started(small.containerId());
+        var grown = new CountDownLatch(1);
+
+        // when
+        containerizer.grow(small.withTask(small.task().with(Resources.of(0.2, 128, 0))), grown::countDown);
+        assertThat(grown.await(1, TimeUnit.MINUTES)).isTrue();
+        Files.createFile(Path.of(small.sandbox(), "go"));
+
+        // then
+        assertThat(events.exited(small.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
     }
 
     @Test
