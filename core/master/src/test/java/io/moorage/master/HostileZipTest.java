@@ -127,7 +127,7 @@ class HostileZipTest {
     @Tag("faults")
     void shouldRefuseAZipThatUnpacksToMoreThanTheLimit() throws IOException {
         // given
-        bomb(data.resolve("plugins/bomb.zip"));
+        bomb(Files.createDirectories(data.resolve("plugins")).resolve("bomb.zip"));
 
         // when
         try (var master = RunningMaster.start(data, Map.of("calm", calm));

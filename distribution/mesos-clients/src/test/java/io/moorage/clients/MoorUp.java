@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** {@code moor up} as an operator starts it, in a home of its own. */
 final class MoorUp implements AutoCloseable {
@@ -38,6 +39,7 @@ final class MoorUp implements AutoCloseable {
             if (!started.isAlive() || System.nanoTime() > end) {
                 throw new AssertionError("'moor up' is not ready: " + Files.readString(home.resolve("up.log")));
             }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
         return started;
     }
