@@ -151,10 +151,10 @@ class ChangingVerbsTest {
                 .answer("POST /v2/dry-run", 403, "{}");
 
         // when
-        var result = terminal.run("run", file("{id: web, instances: 5}"), "--dry-run");
+        var result = terminal.run("run", file("{\"id\":\"/web\",\"instances\":5}"), "--dry-run");
 
         // then
-        assertThat(master.requests()).contains("POST /v2/dry-run");
+        assertThat(master.requests()).anyMatch(request -> request.startsWith("POST /v2/dry-run"));
         assertThat(result.exitCode()).as(result.errors()).isZero();
         assertThat(result.output()).contains("instances");
         assertThat(result.errors()).contains("was not validated: you have no write access");
