@@ -15,8 +15,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("simulation")
 class ExecutorWorldsTest {
+    /** A machine comes back up while one of its executors is still shutting down. */
+    private static final int EXECUTOR_OUTLASTS_MAINTENANCE = 82;
+
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, TestTier.seeds(4, 150));
+        return IntStream.concat(
+                        IntStream.rangeClosed(1, TestTier.seeds(4, 150)), IntStream.of(EXECUTOR_OUTLASTS_MAINTENANCE))
+                .distinct();
     }
 
     @ParameterizedTest

@@ -46,10 +46,11 @@ final class DownMachines {
 
     private static boolean hasUnfinished(AdmittedAgent agent, ToMaster.Register register) {
         var told = Set.copyOf(agent.told());
-        return register.tasks().stream()
-                .anyMatch(task -> !task.state().terminal()
-                        || told.contains(
-                                new TaskKey(task.frameworkId(), task.task().taskId())));
+        return !register.executors().isEmpty()
+                || register.tasks().stream()
+                        .anyMatch(task -> !task.state().terminal()
+                                || told.contains(new TaskKey(
+                                        task.frameworkId(), task.task().taskId())));
     }
 
     private static Result refuse(Result.Draft draft, long session, String sentence, List<TaskKey> told) {
