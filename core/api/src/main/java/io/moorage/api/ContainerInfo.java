@@ -1,8 +1,14 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Requires;
 import java.util.List;
 
-/** The container settings of a task. A task without them runs as a plain process. */
+/**
+ * The container settings of a task.
+ *
+ * @param image the Docker image; empty for a process task that has volumes or networks
+ * @param networks the named networks to join; if there are any, {@code network} is ignored
+ */
 public record ContainerInfo(
         String image,
         Network network,
@@ -10,11 +16,41 @@ public record ContainerInfo(
         List<Volume> volumes,
         List<Parameter> parameters,
         boolean forcePullImage,
-        boolean privileged) {
+        boolean privileged,
+        @Requires("networks") List<NamedNetwork> networks) {
     public ContainerInfo {
         portMappings = List.copyOf(portMappings);
         volumes = List.copyOf(volumes);
         parameters = List.copyOf(parameters);
+        networks = networks == null ? List.of() : List.copyOf(networks);
+    }
+
+    /** Creates settings without named networks. */
+    public ContainerInfo(
+            String image,
+            Network network,
+            List<PortMapping> portMappings,
+            List<Volume> volumes,
+            List<Parameter> parameters,
+            boolean forcePullImage,
+            boolean privileged) {
+        this(image, network, portMappings, volumes, parameters, forcePullImage, privileged, List.of());
+    }
+
+    /** Returns the settings of a process task. Port mappings need a named network. */
+    public static ContainerInfo process(
+            List<Volume> volumes, List<NamedNetwork> networks, List<PortMapping> portMappings) {
+        return new ContainerInfo("", Network.HOST, portMappings, volumes, List.of(), false, false, networks);
+    }
+
+    /** Returns a copy that joins the given networks. */
+    public ContainerInfo withNetworks(List<NamedNetwork> others) {
+        return new ContainerInfo(image, network, portMappings, volumes, parameters, forcePullImage, privileged, others);
+    }
+
+    /** Returns whether the task runs in Docker. */
+    public boolean hasImage() {
+        return !image.isEmpty();
     }
 
     /** The network mode of a container. */

@@ -14,11 +14,11 @@ public final class Capabilities {
     public static final String ADVERTISED = "capabilities";
 
     public static final SortedSet<String> MASTER =
-            sorted(Set.of(ADVERTISED, "executors", "health-checks", "task-groups"));
+            sorted(Set.of(ADVERTISED, "executors", "health-checks", "networks", "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT =
-            sorted(Set.of(ADVERTISED, "executors", "health-checks", "task-groups"));
+            sorted(Set.of(ADVERTISED, "executors", "health-checks", "networks", "task-groups"));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

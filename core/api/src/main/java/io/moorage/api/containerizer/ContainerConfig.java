@@ -1,11 +1,15 @@
 package io.moorage.api.containerizer;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.NamedNetwork;
 import io.moorage.api.TaskInfo;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -61,5 +65,32 @@ public record ContainerConfig(
     /** Returns this container with another environment. */
     public ContainerConfig withEnvironment(SortedMap<String, String> other) {
         return new ContainerConfig(containerId, frameworkId, task, sandbox, volumes, other, token);
+    }
+
+    /** Returns whether the container runs in Docker. */
+    public boolean hasImage() {
+        return task.container().filter(ContainerInfo::hasImage).isPresent();
+    }
+
+    /** Returns the named networks to join: the executor's, if it has any, or else the task's own. */
+    public List<NamedNetwork> networks() {
+        return executorNetworking()
+                .or(task::container)
+                .map(ContainerInfo::networks)
+                .orElse(List.of());
+    }
+
+    /** Returns the port mappings that belong to {@link #networks}. */
+    public List<ContainerInfo.PortMapping> portMappings() {
+        return executorNetworking()
+                .or(task::container)
+                .map(ContainerInfo::portMappings)
+                .orElse(List.of());
+    }
+
+    private Optional<ContainerInfo> executorNetworking() {
+        return task.executor()
+                .flatMap(ExecutorInfo::container)
+                .filter(info -> !info.networks().isEmpty());
     }
 }

@@ -4,6 +4,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Experimental;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
@@ -14,20 +15,22 @@ import org.pf4j.ExtensionPoint;
  * {@link #cleanup} in that order. Any call may be repeated, and after an agent restart the sequence may resume at any
  * point. Calls for an unknown container must do nothing. Calls for different containers run concurrently.
  *
- * <p>Each method runs on a thread intended for blocking work and may block for up to one second, although this delays
- * other launches and terminations. Exceptions are logged. An exception from {@link #prepare} also fails the container;
- * after any other, the container continues as if the method had done nothing.
+ * <p>One instance serves both runtimes; see {@link ContainerConfig#hasImage}. {@link AgentExtension} describes threads and
+ * timeouts. An exception from {@link #prepare}, {@link #isolate} or {@link #watch} fails the task, and one from
+ * {@link #recover} fails the plugin. Other exceptions are logged.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
-public interface Isolator extends ExtensionPoint {
+public interface Isolator extends AgentExtension, ExtensionPoint {
     /** Returns the name that operators see and configure, such as {@code cgroup} or {@code ports}. */
+    @Override
     String name();
 
     /**
      * Kills and cleans up anything that the agent's previous run left for containers not in {@code known}. Called once
-     * at agent startup, before any other method.
+     * after {@link #open}, before any call for a container. {@code known} may include containers that started before the
+     * plugin was installed.
      */
     default void recover(List<ContainerConfig> known) {}
 
@@ -36,7 +39,35 @@ public interface Isolator extends ExtensionPoint {
      *
      * @param limits the limits derived from the container's resources and tightened by earlier isolators
      */
-    Preparation prepare(ContainerConfig config, Limits limits);
+    default Preparation prepare(ContainerConfig config, Limits limits) {
+        return Preparation.Isolation.none(limits);
+    }
+
+    /** Like {@link #prepare(ContainerConfig, Limits)}, with the user, units and mounts. Override one of the two. */
+    default Preparation prepare(Launch launch) {
+        return prepare(launch.config(), launch.limits());
+    }
+
+    /**
+     * Returns whether this isolator's exec prefix gives up privileges that other prefixes need. Such an isolator is
+     * prepared after the other plugins, so it sees their mounts, and its exec prefix runs after theirs. Called once.
+     */
+    default boolean dropsPrivileges() {
+        return false;
+    }
+
+    /** Returns statistics of a running container, which the agent adds to its own. Called about once a second. */
+    default Map<String, Number> usage(ContainerId containerId) {
+        return Map.of();
+    }
+
+    /**
+     * Returns the limit that a running container violates, if any. The agent then kills the container and reports the
+     * limitation. Called about once a second.
+     */
+    default Optional<Limitation> watch(ContainerId containerId) {
+        return Optional.empty();
+    }
 
     /**
      * Isolates the container's first process. Called once per launch, shortly after the process starts; it may already
@@ -77,5 +108,6 @@ public interface Isolator extends ExtensionPoint {
     default void cleanup(ContainerId containerId) {}
 
     /** Closes the isolator when the agent stops. Containers keep running and are later passed to {@link #recover}. */
+    @Override
     default void close() {}
 }

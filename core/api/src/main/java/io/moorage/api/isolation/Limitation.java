@@ -11,4 +11,9 @@ import io.moorage.api.Experimental;
  * @since 0.1
  */
 @Experimental(since = "0.1")
-public record Limitation(ExitStatus exit, String sentence) {}
+public record Limitation(ExitStatus exit, String sentence) {
+    /** Returns the limitation of a container that is killed with SIGKILL. */
+    public static Limitation killed(String message) {
+        return new Limitation(new ExitStatus.Signalled(9), message);
+    }
+}

@@ -1,6 +1,8 @@
 package io.moorage.api.isolation;
 
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +22,37 @@ public sealed interface Preparation {
      * @param environment variables to add; those set by the task take precedence
      * @param execPrefix a wrapper command that executes the arguments following it, like {@code prlimit},
      *     {@code setpriv} or {@code unshare}; empty for none. A later isolator's prefix is placed, and runs, before an
-     *     earlier one's
+     *     earlier one's. It runs on the host with the agent's privileges, after the mounts and before the switch to the
+     *     task's user. A Docker task with an exec prefix fails
      * @param limits the limits to apply from now on, equal to or stricter than those passed in
+     * @param commandPrefix a wrapper command that runs as the task's user, directly before the task's command. In Docker
+     *     it must exist in the image or in a mount
+     * @param dockerOptions options of {@code docker run} without the dashes, such as {@code cpuset-cpus}; ignored for
+     *     process tasks
+     * @param addresses the IP address of a process task in each named network that the isolator provides
      */
-    record Isolation(SortedMap<String, String> environment, List<String> execPrefix, Limits limits)
+    record Isolation(
+            SortedMap<String, String> environment,
+            List<String> execPrefix,
+            Limits limits,
+            List<String> commandPrefix,
+            List<Mount> mounts,
+            List<Device> devices,
+            List<ContainerInfo.Parameter> dockerOptions,
+            SortedMap<String, String> addresses)
             implements Preparation {
         public Isolation {
             environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
             execPrefix = List.copyOf(execPrefix);
+            commandPrefix = List.copyOf(commandPrefix);
+            mounts = List.copyOf(mounts);
+            devices = List.copyOf(devices);
+            dockerOptions = List.copyOf(dockerOptions);
+            addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
+        }
+
+        public Isolation(SortedMap<String, String> environment, List<String> execPrefix, Limits limits) {
+            this(environment, execPrefix, limits, List.of(), List.of(), List.of(), List.of(), new TreeMap<>());
         }
 
         /** Returns a result that adds no variables and no wrapper command. */
@@ -41,6 +66,119 @@ public sealed interface Preparation {
 
         public static Isolation execPrefix(List<String> execPrefix, Limits limits) {
             return new Isolation(new TreeMap<>(), execPrefix, limits);
+        }
+
+        /** Adds an environment variable. */
+        public Isolation withVariable(String name, String value) {
+            return new Isolation(
+                    merge(Map.of(name, value), environment),
+                    execPrefix,
+                    limits,
+                    commandPrefix,
+                    mounts,
+                    devices,
+                    dockerOptions,
+                    addresses);
+        }
+
+        /** Sets the privileged wrapper of a process task. */
+        public Isolation withExecPrefix(List<String> prefix) {
+            return new Isolation(environment, prefix, limits, commandPrefix, mounts, devices, dockerOptions, addresses);
+        }
+
+        /** Tightens the limits. */
+        public Isolation withLimits(Limits stricter) {
+            return new Isolation(
+                    environment,
+                    execPrefix,
+                    limits.tightened(stricter),
+                    commandPrefix,
+                    mounts,
+                    devices,
+                    dockerOptions,
+                    addresses);
+        }
+
+        /** Sets the wrapper that runs as the task's user. */
+        public Isolation withCommandPrefix(List<String> prefix) {
+            return new Isolation(environment, execPrefix, limits, prefix, mounts, devices, dockerOptions, addresses);
+        }
+
+        /** Adds a mount. */
+        public Isolation withMount(Mount mount) {
+            return new Isolation(
+                    environment,
+                    execPrefix,
+                    limits,
+                    commandPrefix,
+                    concat(mounts, List.of(mount)),
+                    devices,
+                    dockerOptions,
+                    addresses);
+        }
+
+        /** Adds a device. */
+        public Isolation withDevice(Device device) {
+            return new Isolation(
+                    environment,
+                    execPrefix,
+                    limits,
+                    commandPrefix,
+                    mounts,
+                    concat(devices, List.of(device)),
+                    dockerOptions,
+                    addresses);
+        }
+
+        /** Adds an option of {@code docker run}. */
+        public Isolation withDockerOption(String name, String value) {
+            return new Isolation(
+                    environment,
+                    execPrefix,
+                    limits,
+                    commandPrefix,
+                    mounts,
+                    devices,
+                    concat(dockerOptions, List.of(new ContainerInfo.Parameter(name, value))),
+                    addresses);
+        }
+
+        /** Claims a named network and reports the task's IP address in it. */
+        public Isolation withAddress(String network, String ip) {
+            return new Isolation(
+                    environment,
+                    execPrefix,
+                    limits,
+                    commandPrefix,
+                    mounts,
+                    devices,
+                    dockerOptions,
+                    merge(Map.of(network, ip), addresses));
+        }
+
+        /** Combines this with a later isolator's result, whose wrappers run first and whose variables do not override. */
+        public Isolation plus(Isolation later) {
+            return new Isolation(
+                    merge(environment, later.environment),
+                    concat(later.execPrefix, execPrefix),
+                    limits.tightened(later.limits),
+                    concat(later.commandPrefix, commandPrefix),
+                    concat(mounts, later.mounts),
+                    concat(devices, later.devices),
+                    concat(dockerOptions, later.dockerOptions),
+                    merge(addresses, later.addresses));
+        }
+
+        private static <T> List<T> concat(List<T> first, List<T> second) {
+            var all = new ArrayList<>(first);
+            all.addAll(second);
+            return all;
+        }
+
+        private static SortedMap<String, String> merge(Map<String, String> preferred, Map<String, String> others) {
+            var all = new TreeMap<>(others);
+            all.putAll(preferred);
+            return all;
         }
     }
 

@@ -2,33 +2,78 @@ package io.moorage.api.resource;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Value;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.AgentExtension;
+import io.moorage.api.isolation.Launch;
+import io.moorage.api.isolation.Preparation;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.pf4j.ExtensionPoint;
 
 /**
- * An extension that defines a resource. It detects the amount on a host, validates requests and supplies environment
- * variables to tasks. Implementations must be stateless and may be called from any thread.
+ * An extension that defines a resource. Implement {@link #units} if tasks need to know which units they have, or
+ * {@link #detect} for a plain amount. The agent records the assignments, so implementations need no state.
+ * {@link AgentExtension} describes threads and timeouts.
  *
  * @since 0.1
  */
 @Experimental(since = "0.1")
-public interface ResourceType extends ExtensionPoint {
+public interface ResourceType extends AgentExtension, ExtensionPoint {
     /** Returns the constant name used in offers and tasks, such as {@code cpus} or {@code fpgas}. */
+    @Override
     String name();
 
     /**
-     * Returns the amount available on the host, or empty if there is none. Called once at agent startup, unless the
-     * operator has configured the amount. May block for several seconds, for example to query a driver. An exception is
-     * logged and treated as an empty result.
+     * Returns the amount on the host, or empty if there is none. Called when the plugin loads and after every
+     * {@link #detectionInterval}, unless {@link #units} returns any. After an exception, no new task gets the resource
+     * until a detection succeeds.
      */
-    Optional<Value> detect(HostFacts host);
+    default Optional<Value> detect(HostFacts host) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the units on the host, including those in use. The agent offers the number of healthy units as a scalar.
+     * Called like {@link #detect}.
+     */
+    default List<ResourceUnit> units(HostFacts host) {
+        return List.of();
+    }
+
+    /** Returns the time between detections, at least one second. Called once. */
+    default Duration detectionInterval() {
+        return Duration.ofSeconds(5);
+    }
+
+    /**
+     * Chooses {@code count} units for a container. Calls do not overlap. An exception or any other number of free units
+     * fails the task.
+     *
+     * @param free the IDs of at least {@code count} healthy, unassigned units, in the order of {@link #units}
+     */
+    default List<String> choose(List<String> free, int count, ContainerConfig config) {
+        return free.subList(0, count);
+    }
+
+    /**
+     * Gives a container access to its share. Called for each launch that requests the resource, before the isolators.
+     * An exception fails the task.
+     *
+     * @param units the IDs of the chosen units; empty for a plain amount
+     */
+    default Preparation bind(Launch launch, List<String> units) {
+        return launch.unchanged();
+    }
 
     /**
      * Returns the reason the request is invalid, or empty if it is valid. Called for every launch and must not block.
      * An exception rejects the launch.
      */
-    Optional<String> validate(Value requested);
+    default Optional<String> validate(Value requested) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the environment variables for a task with the given allocation. Called for every launch and must not

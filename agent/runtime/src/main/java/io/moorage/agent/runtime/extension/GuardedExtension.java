@@ -1,0 +1,104 @@
+package io.moorage.agent.runtime.extension;
+
+import io.moorage.api.isolation.AgentExtension;
+import io.moorage.api.isolation.ExtensionContext;
+import io.moorage.api.isolation.Isolator;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An extension whose methods run on its own threads, with a timeout. Thread-safe. */
+final class GuardedExtension {
+    /** Bounds the threads that an extension can leak by ignoring interrupts. */
+    static final int THREADS_MAX = 32;
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedExtension.class);
+
+    private final AgentExtension extension;
+    private final Duration timeout;
+    private final Semaphore permits = new Semaphore(THREADS_MAX, true);
+    private final ExecutorService threads;
+    private volatile String name;
+
+    GuardedExtension(AgentExtension extension, Duration timeout) {
+        this.extension = extension;
+        this.timeout = timeout;
+        this.name = extension.getClass().getName();
+        this.threads = Executors.newCachedThreadPool(work -> {
+            var thread = Thread.ofPlatform().daemon().name("extension-" + name).unstarted(work);
+            thread.setContextClassLoader(extension.getClass().getClassLoader());
+            return thread;
+        });
+    }
+
+    void open(ExtensionContext context) throws ExtensionException {
+        run("open", () -> extension.open(context));
+        name = call("name", extension::name);
+    }
+
+    String name() {
+        return name;
+    }
+
+    AgentExtension extension() {
+        return extension;
+    }
+
+    void run(String method, Runnable body) throws ExtensionException {
+        call(method, () -> {
+            body.run();
+            return true;
+        });
+    }
+
+    <T> T call(String method, Supplier<T> body) throws ExtensionException {
+        var task = new FutureTask<T>(() -> Objects.requireNonNull(body.get(), "the result is null"));
+        try {
+            if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new ExtensionException("%s is blocked in %d earlier calls".formatted(this, THREADS_MAX));
+            }
+            threads.execute(() -> {
+                task.run();
+                permits.release();
+            });
+            return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw new ExtensionException("%s failed in %s(): %s".formatted(this, method, e.getCause()), e);
+        } catch (TimeoutException e) {
+            throw new ExtensionException(
+                    "%s did not return from %s() within %d ms".formatted(this, method, timeout.toMillis()), e);
+        } catch (RejectedExecutionException e) {
+            permits.release();
+            throw new ExtensionException("%s is closed".formatted(this), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ExtensionException("%s was interrupted in %s()".formatted(this, method), e);
+        } finally {
+            task.cancel(true);
+        }
+    }
+
+    void close() {
+        try {
+            run("close", extension::close);
+        } catch (ExtensionException e) {
+            LOG.warn("Cannot close an extension: {}.", e.getMessage(), e);
+        }
+        threads.shutdownNow();
+    }
+
+    @Override
+    public String toString() {
+        return "%s '%s'".formatted(extension instanceof Isolator ? "isolator" : "resource type", name);
+    }
+}

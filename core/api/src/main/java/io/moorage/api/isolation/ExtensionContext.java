@@ -1,0 +1,13 @@
+package io.moorage.api.isolation;
+
+import io.moorage.api.Experimental;
+
+/**
+ * The agent's facilities for one extension.
+ *
+ * @param stateDirectory the absolute path of an existing directory that belongs to the extension's plugin. It survives
+ *     agent restarts, host reboots and plugin upgrades
+ * @since 0.2
+ */
+@Experimental(since = "0.2")
+public record ExtensionContext(String stateDirectory) {}

@@ -1,0 +1,48 @@
+package io.moorage.api.isolation;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Preparation.Isolation;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/**
+ * A container that is about to start.
+ *
+ * @param limits the limits derived from the container's resources and tightened by earlier extensions
+ * @param uid the user that a process task switches to after the exec prefixes; empty if it keeps the agent's user, and
+ *     in Docker
+ * @param assignments the IDs of the container's resource units, by resource name
+ * @param mounts the task's host volumes and the mounts that earlier extensions added
+ * @since 0.2
+ */
+@Experimental(since = "0.2")
+public record Launch(
+        ContainerConfig config,
+        Limits limits,
+        OptionalInt uid,
+        Map<String, List<String>> assignments,
+        List<Mount> mounts) {
+    public Launch {
+        assignments = Collections.unmodifiableSortedMap(new TreeMap<>(assignments));
+        mounts = List.copyOf(mounts);
+    }
+
+    /** Returns a launch as the agent's user, without units or mounts. */
+    public static Launch of(ContainerConfig config) {
+        return new Launch(config, Limits.of(config.task()), OptionalInt.empty(), Map.of(), List.of());
+    }
+
+    /** Returns the IDs of the container's units of a resource; empty if it has none. */
+    public List<String> units(String resource) {
+        return assignments.getOrDefault(resource, List.of());
+    }
+
+    /** Returns a result that changes nothing, to be extended with its {@code with} methods. */
+    public Isolation unchanged() {
+        return Isolation.none(limits);
+    }
+}
