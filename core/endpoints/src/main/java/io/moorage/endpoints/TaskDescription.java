@@ -140,8 +140,8 @@ public final class TaskDescription {
                     out,
                     "container_status",
                     status.container()
-                            .map(container -> ContainerMessages.write(
-                                    new ContainerStatus(container.containerId(), container.ip(), 0))));
+                            .map(container -> ContainerMessages.write(new ContainerStatus(
+                                    container.containerId(), container.ip(), 0, container.parent()))));
             if (status.healthy().isPresent()) {
                 out.flag("healthy", status.healthy().get());
             }

@@ -15,7 +15,12 @@ public final class ContainerMessages {
                 .set("ip_address", status.ip())
                 .build();
         var message = builder("ContainerStatus")
-                .set("container_id", StatusMessages.id("ContainerID", status.containerId()))
+                .set(
+                        "container_id",
+                        builder("ContainerID")
+                                .set("value", status.containerId().value())
+                                .set("parent", status.parent().map(parent -> StatusMessages.id("ContainerID", parent)))
+                                .build())
                 .set(
                         "network_infos",
                         List.of(builder("NetworkInfo")
