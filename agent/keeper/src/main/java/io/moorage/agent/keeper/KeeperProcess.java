@@ -4,10 +4,12 @@ import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +61,19 @@ public final class KeeperProcess {
                         "Cannot start a keeper with '" + command.get(0) + "': " + Libc.describe(failed.error())
                                 + ". Check that there is a Java runtime at '" + javaHome + "'.");
         };
+    }
+
+    /** Returns the keeper that runs in the directory, if any. */
+    public static Optional<ProcessHandle> running(Path dir) {
+        try {
+            var pid = Files.readString(new KeeperDirectory(dir).pidFile()).strip();
+            // The pid may have been reused. A keeper's working directory is its own directory.
+            return Files.isSameFile(Path.of("/proc", pid, "cwd"), dir)
+                    ? ProcessHandle.of(Long.parseLong(pid))
+                    : Optional.empty();
+        } catch (IOException | IllegalArgumentException notRunning) {
+            return Optional.empty();
+        }
     }
 
     /** It stands beside the tasks of every agent, so every pool of memory is bounded; with these its table was filled in a test. */

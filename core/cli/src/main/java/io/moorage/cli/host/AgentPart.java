@@ -80,7 +80,7 @@ final class AgentPart {
         var host = new HostRuntimes(
                 flags.runtime() == RuntimeChoice.docker
                         ? Optional.empty()
-                        : Optional.of(CgroupIsolator.detect(isolation(data))),
+                        : Optional.of(CgroupIsolator.detect(isolation(data), data.resolve("keeper"))),
                 DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK)));
         try {
             return Agent.start(

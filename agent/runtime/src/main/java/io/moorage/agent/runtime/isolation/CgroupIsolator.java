@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.isolation;
 
+import io.moorage.agent.keeper.KeeperProcess;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -8,6 +9,7 @@ import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -50,7 +52,16 @@ public final class CgroupIsolator implements Isolator {
      * @param stateDirectory of the agent, absolute; its cgroups are named after it, and where they are is remembered in it
      */
     public static CgroupIsolator detect(Path stateDirectory) {
-        var detected = new CgroupIsolator(new CgroupSearch(stateDirectory).find());
+        return detect(stateDirectory, Optional.empty());
+    }
+
+    /** Detects the cgroups for an agent whose keeper may still be running in the cgroup of a previous run. */
+    public static CgroupIsolator detect(Path stateDirectory, Path keeperDirectory) {
+        return detect(stateDirectory, KeeperProcess.running(keeperDirectory));
+    }
+
+    private static CgroupIsolator detect(Path stateDirectory, Optional<ProcessHandle> keeper) {
+        var detected = new CgroupIsolator(new CgroupSearch(stateDirectory).find(keeper));
         if (!detected.shortfall.isEmpty()) {
             LOG.warn(detected.shortfall);
         }
@@ -59,16 +70,13 @@ public final class CgroupIsolator implements Isolator {
 
     /** Ends what is left in the cgroups of an agent that has stopped for good, and removes them. */
     public static void removeLeft(Path stateDirectory) {
-        var search = new CgroupSearch(stateDirectory);
-        if (search.foundBefore()) {
-            var left = new CgroupIsolator(search.find());
-            left.remove(left.containers());
-            left.close();
-        }
+        var left = new CgroupIsolator(new CgroupSearch(stateDirectory).existing());
+        left.remove(left.containers());
+        left.close();
     }
 
     private static String missing(Cgroups cgroups) {
-        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable them to enforce task limits."
+        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/cgroups.md."
                 .formatted(cgroups.missing());
     }
 
@@ -136,7 +144,7 @@ public final class CgroupIsolator implements Isolator {
     @Override
     public Optional<List<Long>> processes(ContainerId containerId) {
         try {
-            return cgroups.isEmpty()
+            return cgroups.isEmpty() || startedWithout(cgroups.get(), containerId)
                     ? Optional.empty()
                     : Optional.of(cgroups.get().processes(containerId).stream()
                             .map(ProcessHandle::pid)
@@ -147,9 +155,14 @@ public final class CgroupIsolator implements Isolator {
         }
     }
 
+    /** Whether the container is from a run of the agent that had no cgroups. */
+    private static boolean startedWithout(Cgroups cgroups, ContainerId containerId) {
+        return cgroups.entrances(containerId).stream().noneMatch(Files::exists);
+    }
+
     @Override
     public boolean destroy(ContainerId containerId) {
-        if (cgroups.isEmpty()) {
+        if (cgroups.isEmpty() || startedWithout(cgroups.get(), containerId)) {
             return false;
         }
         var killing = cgroups.get().killing(containerId);

@@ -28,10 +28,18 @@ record CgroupMounts(List<String> mountInfo, List<String> ownCgroups) {
 
     /** Empty where there is no /proc. */
     static CgroupMounts ofThisProcess() {
+        return read("self");
+    }
+
+    static CgroupMounts ofProcess(long pid) {
+        return read(Long.toString(pid));
+    }
+
+    private static CgroupMounts read(String process) {
         try {
             return new CgroupMounts(
                     Files.readAllLines(Path.of("/proc/self/mountinfo")),
-                    Files.readAllLines(Path.of("/proc/self/cgroup")));
+                    Files.readAllLines(Path.of("/proc", process, "cgroup")));
         } catch (IOException e) {
             return new CgroupMounts(List.of(), List.of());
         }

@@ -3,20 +3,21 @@ package io.moorage.agent.runtime.isolation;
 import io.moorage.agent.runtime.isolation.CgroupMounts.Mount;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds, and makes, the directories of cgroupfs under which an agent puts its containers. They lie under the agent's own cgroup in version 1 and
- * beside it in version 2, whose inner cgroups hold no processes; so what bounds the agent from outside bounds its tasks too. They are remembered, for
- * the next start may be from another cgroup (another login session, say) while tasks still run.
+ * Finds or creates the cgroups under which an agent puts its tasks: below the agent's own cgroup in version 1, and in a
+ * {@link CgroupSubtree} in version 2. They are recorded, because the next run may start in another cgroup.
  */
 final class CgroupSearch {
     /** What there is. */
@@ -29,89 +30,110 @@ final class CgroupSearch {
 
     private final Path stateDirectory;
     private final CgroupMounts mounts;
+    private final Optional<Systemd> systemd;
+    private final CgroupLocations locations;
 
     CgroupSearch(Path stateDirectory) {
-        this(stateDirectory, CgroupMounts.ofThisProcess());
+        this(stateDirectory, CgroupMounts.ofThisProcess(), Systemd.ofThisHost());
     }
 
-    CgroupSearch(Path stateDirectory, CgroupMounts mounts) {
+    CgroupSearch(Path stateDirectory, CgroupMounts mounts, Optional<Systemd> systemd) {
         this.stateDirectory = stateDirectory;
         this.mounts = mounts;
-    }
-
-    /** Whether the agent had cgroups at an earlier start. */
-    boolean foundBefore() {
-        return Files.exists(memory().file());
-    }
-
-    private CgroupMemory memory() {
-        return new CgroupMemory(stateDirectory.resolve("cgroups"));
+        this.systemd = systemd;
+        locations = new CgroupLocations(stateDirectory.resolve("cgroups"));
     }
 
     Result find() {
+        return find(Optional.empty());
+    }
+
+    /** Finds cgroups that the children of the agent, and of a keeper that is already running, can join. */
+    Result find(Optional<ProcessHandle> keeper) {
         try {
-            var memory = memory();
-            Map<String, Path> bases = memory.read().filter(CgroupSearch::exist).orElseGet(Map::of);
+            var recorded = locations.read();
+            var bases = chooseV1(recorded);
             if (bases.isEmpty()) {
-                bases = choose();
-                for (var base : bases.values()) {
-                    Files.createDirectories(base);
-                }
-                memory.write(bases);
+                var mount = mounts.v2().orElseThrow(() -> new IOException("none are mounted"));
+                bases = withEarlierBases(subtree(mount, keeper).createBase(name()), recorded);
             }
-            return bases.isEmpty() ? absent("none are mounted") : new Found(open(bases));
+            if (!bases.equals(recorded)) {
+                locations.write(bases);
+            }
+            return open(bases);
         } catch (IOException e) {
-            return absent(e.toString());
+            return absent(e);
         }
     }
 
-    private static boolean exist(Map<String, Path> bases) {
-        return bases.values().stream().allMatch(Files::isDirectory);
+    /** Returns the cgroups that remain from previous runs, and creates none. */
+    Result existing() {
+        try {
+            var bases = locations.read();
+            bases.values().removeIf(base -> !Files.isDirectory(base));
+            return bases.isEmpty() ? new Absent("No cgroups remain.") : open(bases);
+        } catch (IOException e) {
+            return absent(e);
+        }
     }
 
-    private Map<String, Path> choose() {
+    private SortedMap<String, Path> chooseV1(SortedMap<String, Path> recorded) throws IOException {
+        if (!recorded.isEmpty() && !isV2(recorded) && recorded.values().stream().allMatch(Files::isDirectory)) {
+            return recorded;
+        }
         var bases = new TreeMap<String, Path>();
         for (var controller : CgroupsV1.CONTROLLERS) {
-            mounts.v1(controller)
-                    .ifPresent(mount -> bases.put(controller, mount.own().resolve(name())));
-        }
-        if (bases.isEmpty()) {
-            mounts.v2()
-                    .ifPresent(mount -> bases.put(CgroupMemory.V2, beside(mount).resolve(name())));
+            var mount = mounts.v1(controller);
+            if (mount.isPresent()) {
+                bases.put(controller, Files.createDirectories(mount.get().own().resolve(name())));
+            }
         }
         return bases;
     }
 
-    private static Path beside(Mount mount) {
-        return mount.own().equals(mount.point())
-                ? mount.point()
-                : mount.own().resolveSibling(".").normalize();
-    }
-
-    private static Cgroups open(Map<String, Path> bases) throws IOException {
-        Path v2 = bases.get(CgroupMemory.V2);
-        return v2 == null ? new CgroupsV1(bases) : new CgroupsV2(v2, enable(v2));
-    }
-
-    /** Hands the controllers down to the containers' cgroups; those that cannot be (the parent holds processes, say) stay missing. */
-    private static Set<String> enable(Path base) throws IOException {
-        for (Path cgroup : new Path[] {base.resolveSibling(".").normalize(), base}) {
-            for (String controller : CgroupsV1.CONTROLLERS) {
-                try {
-                    Files.writeString(cgroup.resolve("cgroup.subtree_control"), "+" + controller);
-                } catch (IOException e) {
-                    // What was really enabled is read below.
-                }
+    private CgroupSubtree subtree(Mount mount, Optional<ProcessHandle> keeper) throws IOException {
+        var subtree = systemd.isPresent()
+                ? new CgroupSubtree(new CgroupDelegation(systemd.get(), mount).acquire(name()))
+                : CgroupSubtree.around(mount.own());
+        if (!subtree.isReachableFrom(mount.own())) {
+            throw new IOException("no permission to move processes into '%s'".formatted(subtree.root()));
+        }
+        if (keeper.isPresent()) {
+            long pid = keeper.get().pid();
+            var cgroup = CgroupMounts.ofProcess(pid).v2().orElse(mount).own();
+            if (!subtree.isReachableFrom(cgroup)) {
+                throw new IOException(
+                        "the keeper still runs in '%s'; kill process %d and restart the agent".formatted(cgroup, pid));
             }
         }
-        return Set.of(
-                Files.readString(base.resolve("cgroup.subtree_control")).trim().split(" ", -1));
+        return subtree;
     }
 
-    private static Absent absent(String why) {
-        return new Absent(
-                "Tasks run without cgroups (%s): memory and CPU limits are not enforced, and processes that leave the task session can only be tracked by their environment. To enable cgroups, run the agent as root on a host with a writable cgroupfs."
-                        .formatted(why));
+    /** Running tasks stay where they are, because memory charges do not follow a process into another cgroup. */
+    private static SortedMap<String, Path> withEarlierBases(Path base, Map<String, Path> recorded) {
+        var bases = new TreeMap<>(Map.of(CgroupLocations.V2, base));
+        for (var earlier : recorded.values()) {
+            if (!earlier.equals(base) && !CgroupsV2.removeIfEmpty(earlier)) {
+                bases.put(CgroupLocations.V2 + "-" + bases.size(), earlier);
+            }
+        }
+        return bases;
+    }
+
+    private static boolean isV2(SortedMap<String, Path> bases) {
+        return bases.firstKey().startsWith(CgroupLocations.V2);
+    }
+
+    private static Found open(SortedMap<String, Path> bases) throws IOException {
+        var paths = List.copyOf(bases.values());
+        return new Found(
+                isV2(bases) ? new CgroupsV2(paths, CgroupSubtree.controllers(paths.getFirst())) : new CgroupsV1(bases));
+    }
+
+    private static Absent absent(IOException cause) {
+        return new Absent(("Tasks run without cgroups (%s): memory and CPU limits are not enforced. "
+                        + "Run the agent as root with a writable cgroupfs, or delegate cgroups to it; see docs/cgroups.md.")
+                .formatted(cause instanceof FileSystemException ? cause : cause.getMessage()));
     }
 
     /** The same at every start of this agent, and another for every other agent of the host. */
@@ -123,40 +145,6 @@ final class CgroupSearch {
                             .formatHex(MessageDigest.getInstance("SHA-256").digest(path), 0, 6);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
-        }
-    }
-
-    /** Where cgroups were, so that they are found again: lines of a controller and a path, after a line with the version. */
-    private record CgroupMemory(Path file) {
-        static final String V2 = "unified";
-        private static final String HEADER = "moorage-cgroups 1";
-
-        Optional<Map<String, Path>> read() throws IOException {
-            if (!Files.exists(file)) {
-                return Optional.empty();
-            }
-            var lines = Files.readAllLines(file);
-            if (lines.isEmpty() || !lines.getFirst().equals(HEADER)) {
-                throw new IOException(
-                        "'%s' does not start with '%s'; the file is corrupt or was written by a newer version"
-                                .formatted(file, HEADER));
-            }
-            var bases = new TreeMap<String, Path>();
-            for (var line : lines.subList(1, lines.size())) {
-                int blank = line.indexOf(' ');
-                if (blank > 0) {
-                    bases.put(line.substring(0, blank), Path.of(line.substring(blank + 1)));
-                }
-            }
-            return Optional.of(bases);
-        }
-
-        void write(Map<String, Path> bases) throws IOException {
-            var text = new StringBuilder(HEADER).append('\n');
-            bases.forEach((controller, base) ->
-                    text.append(controller).append(' ').append(base).append('\n'));
-            Files.createDirectories(file.resolveSibling(".").normalize());
-            Files.writeString(file, text);
         }
     }
 }

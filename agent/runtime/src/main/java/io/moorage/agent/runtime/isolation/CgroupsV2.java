@@ -5,6 +5,7 @@ import io.moorage.api.isolation.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -12,15 +13,17 @@ import java.util.TreeSet;
 
 /** Version 2: one hierarchy for all controllers (kernel documentation, admin-guide/cgroup-v2). */
 final class CgroupsV2 implements Cgroups {
-    private final CgroupDirectory directory;
+    private final List<CgroupDirectory> directories;
     private final Set<String> missing;
 
     /**
-     * @param base existing directory
-     * @param controllers those that containers in it can use
+     * Opens existing directories.
+     *
+     * @param bases the directory for new containers, followed by those of previous runs
+     * @param controllers the controllers that new containers can use
      */
-    CgroupsV2(Path base, Set<String> controllers) {
-        directory = new CgroupDirectory(base);
+    CgroupsV2(List<Path> bases, Set<String> controllers) {
+        directories = bases.stream().map(CgroupDirectory::new).toList();
         missing = new TreeSet<>(CgroupsV1.CONTROLLERS);
         missing.removeAll(controllers);
     }
@@ -32,7 +35,7 @@ final class CgroupsV2 implements Cgroups {
 
     @Override
     public void create(ContainerId containerId, Limits limits) throws IOException {
-        Path cgroup = directory.of(containerId);
+        Path cgroup = directory(containerId).of(containerId);
         Files.createDirectories(cgroup);
         set(cgroup.resolve("memory.max"), limits.memBytes());
         if (limits.memBytes().isPresent()) {
@@ -49,10 +52,14 @@ final class CgroupsV2 implements Cgroups {
         set(cgroup.resolve("pids.max"), limits.pidsMax());
     }
 
-    /** Shares from 2 to 262144 become weights from 1 to 10000, by the formula that OCI runtimes use. */
+    /** Converts shares to a weight of 100 per CPU, as Mesos does, within the kernel's range. */
     static long weight(long shares) {
-        long bounded = Math.clamp(shares, 2L, 262_144L);
-        return 1 + (bounded - 2) * 9_999 / 262_142;
+        return Math.clamp(Math.round(shares * 100.0 / 1024), 1L, 10_000L);
+    }
+
+    /** Returns the weight of all tasks together: that of one task with every CPU. */
+    static long weightOfHost() {
+        return weight(1024L * Runtime.getRuntime().availableProcessors());
     }
 
     private static void set(Path file, OptionalLong value) throws IOException {
@@ -63,15 +70,15 @@ final class CgroupsV2 implements Cgroups {
 
     @Override
     public List<Path> entrances(ContainerId containerId) {
-        return List.of(directory.of(containerId).resolve("cgroup.procs"));
+        return List.of(directory(containerId).of(containerId).resolve("cgroup.procs"));
     }
 
     @Override
     public Killing killing(ContainerId containerId) {
         return () -> {
             try {
-                Path kill = directory.of(containerId).resolve("cgroup.kill");
-                var processes = directory.processes(containerId);
+                Path kill = directory(containerId).of(containerId).resolve("cgroup.kill");
+                var processes = directory(containerId).processes(containerId);
                 if (!processes.isEmpty() && Files.exists(kill)) {
                     CgroupDirectory.write(kill, 1);
                 } else {
@@ -86,26 +93,54 @@ final class CgroupsV2 implements Cgroups {
 
     @Override
     public List<ProcessHandle> processes(ContainerId containerId) throws IOException {
-        return directory.processes(containerId);
+        return directory(containerId).processes(containerId);
     }
 
     @Override
     public long outOfMemoryKills(ContainerId containerId) {
-        return CgroupDirectory.number(directory.of(containerId).resolve("memory.events"), "oom_kill");
+        return CgroupDirectory.number(directory(containerId).of(containerId).resolve("memory.events"), "oom_kill");
     }
 
     @Override
     public void remove(ContainerId containerId) throws IOException {
-        directory.remove(containerId);
+        directory(containerId).remove(containerId);
     }
 
     @Override
     public Set<ContainerId> containers() throws IOException {
-        return directory.containers();
+        var found = new HashSet<ContainerId>();
+        for (var directory : directories) {
+            found.addAll(directory.containers());
+        }
+        return found;
     }
 
+    /** Stops at the first base in use: release 0.1 ignores the recorded locations if one of them is missing. */
     @Override
     public void removeIfEmpty() {
-        directory.removeIfEmpty();
+        for (var directory : directories) {
+            if (!removeIfEmpty(directory.base())) {
+                return;
+            }
+        }
+    }
+
+    /** Removes a base without containers, and its scope. Returns whether the base is gone. */
+    static boolean removeIfEmpty(Path base) {
+        try {
+            Files.deleteIfExists(base);
+            CgroupSubtree.releaseScope(base);
+            return true;
+        } catch (IOException inUseOrGone) {
+            return !Files.exists(base);
+        }
+    }
+
+    private CgroupDirectory directory(ContainerId containerId) {
+        return directories.stream()
+                .skip(1)
+                .filter(earlier -> Files.isDirectory(earlier.of(containerId)))
+                .findFirst()
+                .orElse(directories.getFirst());
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,7 @@ class CgroupSearchTest {
                 all.mountInfo().stream().filter(line -> !line.contains("pids")).toList(), all.ownCgroups());
 
         // when
-        var isolator = new CgroupIsolator(new CgroupSearch(state, mounts).find());
+        var isolator = new CgroupIsolator(new CgroupSearch(state, mounts, Optional.empty()).find());
 
         // then
         assertThat(isolator.holds()).isTrue();
@@ -76,17 +77,50 @@ class CgroupSearchTest {
     }
 
     @Test
-    void shouldPutContainersBesideItsOwnCgroupInVersion2() throws IOException {
-        // given
-        var mounts = version2("/system.slice/moorage.service");
+    void shouldWriteOnlyBelowItsOwnCgroupInVersion2WithoutSystemd() throws IOException {
+        var found = found(version2("/docker/abc"));
 
-        // when
-        var found = found(mounts);
+        assertThat(found.entrances(ID)).singleElement().asString().contains("/v2/docker/abc/moorage-");
+        assertThat(directory.resolve("v2/docker/abc/cgroup.subtree_control")).hasContent("+cpu +memory +pids");
+        assertThat(directory.resolve("v2/docker/cgroup.subtree_control")).doesNotExist();
+    }
 
-        // then
-        assertThat(found).isInstanceOf(CgroupsV2.class);
-        assertThat(found.entrances(ID)).singleElement().asString().contains("/v2/system.slice/moorage-");
-        assertThat(directory.resolve("v2/system.slice/cgroup.subtree_control")).exists();
+    @Test
+    void shouldKeepContainersOfTheReleasedLayoutUntilTheyAreRemoved() throws IOException {
+        var released = directory.resolve("v2/moorage-old");
+        var cgroup = Files.createDirectories(released.resolve("container-c-1"));
+        Files.writeString(state.resolve("cgroups"), "moorage-cgroups 1\nunified " + released + "\n");
+        var mounts = version2("/own");
+        var other = new ContainerId("c-2");
+        found(mounts).create(other, LIMITS);
+
+        var restarted = found(mounts);
+
+        assertThat(restarted.containers()).containsExactlyInAnyOrder(ID, other);
+        assertThat(restarted.entrances(ID)).containsExactly(cgroup.resolve("cgroup.procs"));
+        assertThat(restarted.entrances(other)).singleElement().asString().contains("/v2/own/");
+        restarted.remove(ID);
+        assertThat(found(mounts).containers()).containsExactly(other);
+        assertThat(released).doesNotExist();
+    }
+
+    @Test
+    void shouldNotUseThreadedCgroup() throws IOException {
+        var mounts = version2("/own");
+        Files.writeString(directory.resolve("v2/own/cgroup.type"), "domain threaded\n");
+
+        var isolator = new CgroupIsolator(new CgroupSearch(state, mounts, Optional.empty()).find());
+
+        assertThat(isolator.holds()).isFalse();
+        assertThat(isolator.shortfall()).contains("has type 'domain threaded'");
+    }
+
+    @Test
+    void shouldNotVouchForContainerThatStartedWithoutCgroups() throws IOException {
+        var isolator = new CgroupIsolator(new CgroupSearch.Found(found(version2("/own"))));
+
+        assertThat(isolator.processes(ID)).isEmpty();
+        assertThat(isolator.destroy(ID)).isFalse();
     }
 
     @Test
@@ -97,7 +131,7 @@ class CgroupSearchTest {
             Files.writeString(cgroup.resolve(file), "max");
         }
         Files.writeString(cgroup.resolve("memory.events"), "low 0\noom 1\noom_kill 2\noom_group_kill 1\n");
-        var cgroups = new CgroupsV2(directory.resolve("base"), CgroupsV1.CONTROLLERS);
+        var cgroups = new CgroupsV2(List.of(directory.resolve("base")), CgroupsV1.CONTROLLERS);
 
         // when
         cgroups.create(ID, LIMITS);
@@ -106,15 +140,15 @@ class CgroupSearchTest {
         assertThat(cgroup.resolve("memory.max")).hasContent(Long.toString(64 << 20));
         assertThat(cgroup.resolve("memory.swap.max")).hasContent("0");
         assertThat(cgroup.resolve("memory.oom.group")).hasContent("1");
-        assertThat(cgroup.resolve("cpu.weight")).hasContent("20");
+        assertThat(cgroup.resolve("cpu.weight")).hasContent("50");
         assertThat(cgroup.resolve("pids.max")).hasContent("100");
         assertThat(cgroups.outOfMemoryKills(ID)).isEqualTo(2);
     }
 
     @Test
-    void shouldMapSharesToWeightsAsOciRuntimesDo() {
+    void shouldMapSharesToWeightsAsMesosDoes() {
         assertThat(List.of(CgroupsV2.weight(2), CgroupsV2.weight(1024), CgroupsV2.weight(262_144)))
-                .containsExactly(1L, 39L, 10_000L);
+                .containsExactly(1L, 100L, 10_000L);
     }
 
     @Test
@@ -123,7 +157,7 @@ class CgroupSearchTest {
         var nothing = new CgroupMounts(List.of(), List.of());
 
         // when
-        var isolator = new CgroupIsolator(new CgroupSearch(state, nothing).find());
+        var isolator = new CgroupIsolator(new CgroupSearch(state, nothing, Optional.empty()).find());
 
         // then
         assertThat(isolator.holds()).isFalse();
@@ -137,14 +171,14 @@ class CgroupSearchTest {
         Files.writeString(state.resolve("cgroups"), "moorage-cgroups 2\n");
 
         // when
-        var isolator = new CgroupIsolator(new CgroupSearch(state, version1("")).find());
+        var isolator = new CgroupIsolator(new CgroupSearch(state, version1(""), Optional.empty()).find());
 
         // then
         assertThat(isolator.shortfall()).contains("newer version");
     }
 
     private Cgroups found(CgroupMounts mounts) {
-        return ((CgroupSearch.Found) new CgroupSearch(state, mounts).find()).cgroups();
+        return ((CgroupSearch.Found) new CgroupSearch(state, mounts, Optional.empty()).find()).cgroups();
     }
 
     private CgroupMounts version1(String own) throws IOException {
@@ -163,7 +197,9 @@ class CgroupSearchTest {
     }
 
     private CgroupMounts version2(String own) throws IOException {
-        Files.createDirectories(directory.resolve("v2" + own));
+        var cgroup = Files.createDirectories(directory.resolve("v2" + own));
+        Files.writeString(cgroup.resolve("cgroup.procs"), "");
+        Files.writeString(cgroup.resolve("cgroup.controllers"), "cpuset cpu io memory pids\n");
         return new CgroupMounts(
                 List.of("41 31 0:38 / %s/v2 rw - cgroup2 cgroup2 rw".formatted(directory)), List.of("0::" + own));
     }

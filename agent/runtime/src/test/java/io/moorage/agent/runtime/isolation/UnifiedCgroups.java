@@ -13,6 +13,6 @@ public final class UnifiedCgroups {
                         .filter(line -> line.contains(" - cgroup2 "))
                         .toList(),
                 all.ownCgroups());
-        return new CgroupIsolator(new CgroupSearch(stateDirectory, unified).find());
+        return new CgroupIsolator(new CgroupSearch(stateDirectory, unified, Systemd.ofThisHost()).find());
     }
 }
