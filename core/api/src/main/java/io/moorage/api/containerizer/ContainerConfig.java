@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param environment the complete environment; nothing is inherited from the agent
  * @param token 128 random bits in hexadecimal, exported as {@code MOORAGE_TASK_TOKEN} so that the process can be found
  *     again
+ * @param parent the executor that this container is nested in; present for the members of a task group
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -31,7 +32,20 @@ public record ContainerConfig(
         String sandbox,
         List<MountedVolume> volumes,
         SortedMap<String, String> environment,
-        String token) {
+        String token,
+        Optional<Parent> parent) {
+
+    /**
+     * The built-in executor of a task group. It has no process, so runtimes and isolators see only its members.
+     *
+     * @param portMappings the mappings of the executor and of all members, which their shared network publishes
+     */
+    public record Parent(ContainerId containerId, String sandbox, List<ContainerInfo.PortMapping> portMappings) {
+        public Parent {
+            portMappings = List.copyOf(portMappings);
+        }
+    }
+
     /**
      * A persistent volume mounted for a task.
      *
@@ -51,7 +65,20 @@ public record ContainerConfig(
         this(containerId, frameworkId, task, sandbox, List.of(), environment, token);
     }
 
+    /** Creates a configuration without a parent. */
+    public ContainerConfig(
+            ContainerId containerId,
+            FrameworkId frameworkId,
+            TaskInfo task,
+            String sandbox,
+            List<MountedVolume> volumes,
+            SortedMap<String, String> environment,
+            String token) {
+        this(containerId, frameworkId, task, sandbox, volumes, environment, token, Optional.empty());
+    }
+
     public ContainerConfig {
+        parent = parent == null ? Optional.empty() : parent;
         // What was journalled before there were volumes has none, and a codec then gives null.
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
@@ -59,12 +86,12 @@ public record ContainerConfig(
 
     /** Returns this container with another description of its program and resources. */
     public ContainerConfig withTask(TaskInfo other) {
-        return new ContainerConfig(containerId, frameworkId, other, sandbox, volumes, environment, token);
+        return new ContainerConfig(containerId, frameworkId, other, sandbox, volumes, environment, token, parent);
     }
 
     /** Returns this container with another environment. */
     public ContainerConfig withEnvironment(SortedMap<String, String> other) {
-        return new ContainerConfig(containerId, frameworkId, task, sandbox, volumes, other, token);
+        return new ContainerConfig(containerId, frameworkId, task, sandbox, volumes, other, token, parent);
     }
 
     /** Returns whether the container runs in Docker. */
@@ -82,10 +109,14 @@ public record ContainerConfig(
 
     /** Returns the port mappings that belong to {@link #networks}. */
     public List<ContainerInfo.PortMapping> portMappings() {
-        return executorNetworking()
-                .or(task::container)
-                .map(ContainerInfo::portMappings)
+        return parent.map(Parent::portMappings)
+                .or(() -> executorNetworking().or(task::container).map(ContainerInfo::portMappings))
                 .orElse(List.of());
+    }
+
+    /** Returns the ID that all containers in one network namespace have in common: the parent's, or else this one's. */
+    public ContainerId networkOwner() {
+        return parent.map(Parent::containerId).orElse(containerId);
     }
 
     private Optional<ContainerInfo> executorNetworking() {
