@@ -93,6 +93,9 @@
     <moorage.test.excludedGroups>full</moorage.test.excludedGroups>
     <moorage.test.skipCompile>false</moorage.test.skipCompile>
     <!-- Most test JVMs exit before the optimizing compiler pays off. Long suites clear this property. -->
+    <!-- Set by ./moor; reported by /version. -->
+    <moorage.commit/>
+    <moorage.commitTime>0</moorage.commitTime>
     <moorage.test.jit>-XX:TieredStopAtLevel=1</moorage.test.jit>
   </properties>
 

@@ -51,6 +51,10 @@ want_npm() {
 
 # A build exits before the optimizing compiler pays off. The user's MAVEN_OPTS come last and take precedence.
 maven() {
+  local commit time
+  if [ -e "$root/.git" ] && read -r commit time < <(git -C "$root" log -1 --no-show-signature --format='%H %ct' 2>/dev/null); then
+    set -- "$@" "-Dmoorage.commit=$commit" "-Dmoorage.commitTime=$time"
+  fi
   (cd "$root" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC ${MAVEN_OPTS:-}" \
     mvn -B "$@")
 }

@@ -7,6 +7,7 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.AgentCertificate;
 import io.moorage.cli.host.RunningAgent;
+import io.moorage.cli.host.Signals;
 import io.moorage.cli.host.StartCache;
 import io.moorage.cli.host.Stopping;
 import java.nio.file.Path;
@@ -115,6 +116,7 @@ final class AgentVerb extends HostVerb {
                 dialled,
                 seconds("--master-silence", masterSilence),
                 log.open(data(), "agent"));
+        Signals.handle("USR1", agent.agent()::unregister);
         answerLine(Json.object().put("port", agent.port()).put("data", data().toString()));
         say("Agent listening on port %d, connecting to %s; data in '%s'."
                 .formatted(

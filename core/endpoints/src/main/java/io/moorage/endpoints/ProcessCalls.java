@@ -5,7 +5,6 @@ import io.moorage.wire.Message;
 import io.moorage.wire.Schema;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireLimits;
-import io.moorage.wire.scheduler.MasterFacts;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -101,11 +100,7 @@ public final class ProcessCalls {
             case "GET_FLAGS" -> listed("master.Response.GetFlags", "flags", "Flag", facts.flags());
             case "GET_VERSION" ->
                 builder("master.Response.GetVersion")
-                        .set(
-                                "version_info",
-                                builder("VersionInfo")
-                                        .set("version", MasterFacts.MESOS_VERSION)
-                                        .build())
+                        .set("version_info", BuildInfo.CURRENT.message())
                         .build();
             case "GET_METRICS" -> listed("master.Response.GetMetrics", "metrics", "Metric", facts.metrics());
             case "LIST_FILES" -> files.listFiles(call.member().orElseThrow());

@@ -142,7 +142,7 @@ public final class TaskDescription {
                     status.container()
                             .map(container -> ContainerMessages.write(new ContainerStatus(
                                     container.containerId(), container.ip(), 0, container.parent()))));
-            if (status.healthy().isPresent()) {
+            if (StatusMessages.healthy(status).isPresent()) {
                 out.flag("healthy", status.healthy().get());
             }
         });
@@ -186,7 +186,10 @@ public final class TaskDescription {
                                         .set("port", (long) tcp.port())
                                         .build())
                         .build();
-            case HealthCheck.Command command -> message.set("type", "COMMAND").build();
+            case HealthCheck.Command command ->
+                message.set("type", "COMMAND")
+                        .set("command", ExecutorMessages.commandLine(command.command()))
+                        .build();
         };
     }
 

@@ -14,7 +14,7 @@ public final class Capabilities {
     public static final String ADVERTISED = "capabilities";
 
     public static final SortedSet<String> MASTER =
-            sorted(Set.of(ADVERTISED, "executors", "health-checks", "networks", "task-groups"));
+            sorted(Set.of(ADVERTISED, "agent-unregister", "executors", "health-checks", "networks", "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT =

@@ -4,6 +4,7 @@ import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
 import io.moorage.api.Role;
+import io.moorage.api.format.Compatible;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,15 +14,29 @@ import java.util.TreeMap;
  *
  * @param role in which the framework holds the task's resources; absent when a master has not said it
  * @param killingState whether the framework is told that a kill has begun: it has the capability TASK_KILLING_STATE
- * @param framework who it is, for people who ask the agent; without its labels and what it asks of offers, which may be long. Absent when a
+ * @param framework who it is, for people who ask the agent; without offer terms or long labels. Absent when a
  *     master has not said it
+ * @param startingState whether TASK_STARTING always precedes TASK_RUNNING, as Mesos frameworks expect
  */
-public record LaunchTerms(Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework) {
+public record LaunchTerms(
+        Optional<Role> role,
+        boolean killingState,
+        Optional<FrameworkInfo> framework,
+
+        @Compatible("An older agent reports TASK_RUNNING first.")
+        boolean startingState) {
     /** Of a launch by a master that did not state them. */
     public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false);
 
+    /** Labels are sent and journalled with every launch. */
+    private static final int LABEL_CHARS_MAX = 4_096;
+
     public LaunchTerms {
         framework = framework == null ? Optional.empty() : framework; // an older master leaves it out
+    }
+
+    public LaunchTerms(Optional<Role> role, boolean killingState, Optional<FrameworkInfo> framework) {
+        this(role, killingState, framework, false);
     }
 
     public LaunchTerms(Optional<Role> role, boolean killingState) {
@@ -36,12 +51,18 @@ public record LaunchTerms(Optional<Role> role, boolean killingState, Optional<Fr
                 Optional.of(brief(framework)));
     }
 
+    public LaunchTerms withStartingState(boolean reported) {
+        return new LaunchTerms(role, killingState, framework, reported);
+    }
+
     /** Most say nothing that may be long, and then nothing is copied for each launch. */
     private static FrameworkInfo brief(FrameworkInfo framework) {
-        return framework.offerTerms().isEmpty() && framework.profile().labels().isEmpty()
-                ? framework
-                : framework
-                        .with(Map.of())
-                        .with(new FrameworkProfile(framework.profile().checkpoint(), new TreeMap<>()));
+        var brief = framework.offerTerms().isEmpty() ? framework : framework.with(Map.of());
+        int labelChars = framework.profile().labels().entrySet().stream()
+                .mapToInt(label -> label.getKey().length() + label.getValue().length())
+                .sum();
+        return labelChars <= LABEL_CHARS_MAX
+                ? brief
+                : brief.with(new FrameworkProfile(framework.profile().checkpoint(), new TreeMap<>()));
     }
 }

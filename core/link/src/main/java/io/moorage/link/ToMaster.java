@@ -127,6 +127,11 @@ public sealed interface ToMaster extends LinkMessage {
     @TypeName("FrameworkShutDown")
     record FrameworkShutDown(FrameworkId frameworkId) implements ToMaster {}
 
+    /** Asks to leave the cluster permanently; answered by {@link ToAgent.MarkedGone}. */
+    @TypeName("Unregister")
+    @Requires("agent-unregister")
+    record Unregister() implements ToMaster {}
+
     /** Answers {@link ToAgent.Ping}. */
     @TypeName("Pong")
     record Pong(long number) implements ToMaster {}

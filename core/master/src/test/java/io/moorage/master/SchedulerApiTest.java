@@ -3,10 +3,12 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.moorage.api.Blob;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.link.ToAgent;
+import io.moorage.link.ToMaster;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.json.JsonObject;
@@ -512,5 +514,64 @@ class SchedulerApiTest {
                     .isEqualTo(MesosFramework.value(unacknowledged, "task_id"));
         }
         agent.close();
+    }
+
+    @Test
+    void shouldRejectAFailoverTimeoutThatMesosCannotStore() {
+        try (var framework =
+                MesosFramework.subscribe(master.port(), Encoding.JSON, subscription(",\"failover_timeout\":1e300"))) {
+            assertThat(framework.await("ERROR").toString()).contains("failover_timeout");
+        }
+    }
+
+    @Test
+    void shouldReportTasksAsLostWhenTheirAgentUnregisters() {
+        try (var agent = FakeAgent.registered(master.port(), "leaving", Resources.of(2, 256, 0));
+                var framework = MesosFramework.subscribe(master.port(), Encoding.JSON, subscription(""))) {
+            // given
+            var id = framework.awaitId();
+            framework.call(launch(id, framework.awaitOffer(), "t1", 1));
+            var running = framework.awaitStatus("TASK_RUNNING");
+            var noUuid = running.toBuilder().set("uuid", Blob.of(new byte[16])).build();
+            assertThat(framework.call(acknowledge(id, noUuid)).statusCode()).isEqualTo(400);
+
+            // when
+            agent.say(new ToMaster.Unregister());
+
+            // then
+            assertThat(framework.awaitStatus("TASK_LOST").text("reason")).contains("REASON_AGENT_REMOVED");
+            framework.await("FAILURE");
+            agent.await(ToAgent.MarkedGone.class);
+        }
+    }
+
+    @Test
+    void shouldReportTasksAsLostWhenTheirMachineGoesDown() {
+        try (var agent = FakeAgent.registered(master.port(), "repair", Resources.of(2, 256, 0));
+                var framework = MesosFramework.subscribe(master.port(), Encoding.JSON, subscription(""))) {
+            // given
+            framework.call(launch(framework.awaitId(), framework.awaitOffer(), "t1", 1));
+            framework.awaitStatus("TASK_RUNNING");
+            var machines = "[{\"hostname\":\"repair\"}]";
+            post(
+                    "/maintenance/schedule",
+                    "{\"windows\":[{\"machine_ids\":%s,\"unavailability\":{\"start\":{\"nanoseconds\":1}}}]}"
+                            .formatted(machines));
+            assertThat(framework.await("INVERSE_OFFERS").toString()).contains("\"url\"", "\"hostname\":\"repair\"");
+
+            // when
+            assertThat(post("/machine/down", machines)).isEqualTo(200);
+
+            // then
+            assertThat(framework.awaitStatus("TASK_LOST").text("reason")).contains("REASON_AGENT_REMOVED");
+            assertThat(post("/machine/down", machines)).isEqualTo(400);
+        }
+    }
+
+    private static int post(String path, String json) {
+        return master.send(HttpRequest.newBuilder(master.uri(path))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(json)))
+                .statusCode();
     }
 }

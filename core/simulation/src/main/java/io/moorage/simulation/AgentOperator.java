@@ -93,7 +93,13 @@ public final class AgentOperator {
             switch (world.below(16)) {
                 case 0, 1, 2, 3 -> drain(id.get());
                 case 4, 5 -> deactivate(id.get());
-                case 6 -> markGone(id.get());
+                case 6 -> {
+                    if (orders % 2 == 0) {
+                        markGone(id.get());
+                    } else {
+                        agent.unregister();
+                    }
+                }
                 case 7, 8, 9, 10 -> convert(id.get());
                 default -> reactivate(id.get());
             }

@@ -112,6 +112,11 @@ public final class SimAgent implements SimLink.End {
         handle(new AgentInput.RuntimesChanged(runtimes));
     }
 
+    /** Does what SIGUSR1 does. */
+    void unregister() {
+        handle(new AgentInput.Unregister());
+    }
+
     /** Makes the edges of this agent wrong in one way. */
     void seed(Bug bug) {
         hearsStaleEpoch |= bug == Bug.HEARS_STALE_EPOCH;

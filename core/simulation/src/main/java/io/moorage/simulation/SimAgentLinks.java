@@ -120,6 +120,7 @@ final class SimAgentLinks implements SimLink.End {
                 fromAgent(agentId, id -> new Command.AgentAcceptedLaunch(id, link.id(), accepted));
             case ToMaster.FrameworkShutDown done ->
                 fromAgent(agentId, id -> new Command.AgentShutDownFramework(id, link.id(), done.frameworkId()));
+            case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> {}
             case ToMaster.FileListing listing -> {}

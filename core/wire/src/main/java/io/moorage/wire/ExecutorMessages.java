@@ -12,10 +12,15 @@ import java.util.concurrent.TimeUnit;
 public final class ExecutorMessages {
     private ExecutorMessages() {}
 
-    /** Describes an executor for operators, without its command and data, which may contain credentials. */
+    /** Describes an executor for operators, without its environment, URIs and data, which may contain credentials. */
     public static Message.Builder summary(FrameworkId frameworkId, ExecutorInfo info, ResourceMessages.Form form) {
         return builder("ExecutorInfo")
                 .set("type", info.type().name())
+                .set(
+                        "command",
+                        Optional.of(info.command())
+                                .filter(command -> !command.value().isEmpty())
+                                .map(ExecutorMessages::commandLine))
                 .set("executor_id", StatusMessages.id("ExecutorID", info.executorId()))
                 .set("framework_id", StatusMessages.id("FrameworkID", frameworkId))
                 .set("container", info.container().map(ContainerMessages::write))
@@ -31,6 +36,15 @@ public final class ExecutorMessages {
         return summary(frameworkId, info, form)
                 .set("command", command(info.command()))
                 .set("data", Optional.of(info.data()).filter(data -> data.length() > 0))
+                .build();
+    }
+
+    /** Describes a command without its environment and URIs, which may contain credentials. */
+    public static Message commandLine(CommandInfo command) {
+        return builder("CommandInfo")
+                .set("shell", command.shell())
+                .set("value", command.value())
+                .set("arguments", command.arguments())
                 .build();
     }
 

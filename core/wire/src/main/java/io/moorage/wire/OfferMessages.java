@@ -33,7 +33,7 @@ public final class OfferMessages {
                 .set("framework_id", StatusMessages.id("FrameworkID", offer.frameworkId()))
                 .set("agent_id", StatusMessages.id("AgentID", offer.agentId()))
                 .set("hostname", offer.hostname())
-                .set("url", url(offer, agentPort))
+                .set("url", url(offer.hostname(), offer.ip(), agentPort))
                 .set("domain", offer.domain().map(OfferMessages::domain))
                 .set("resources", ResourceMessages.write(said(offer.resources(), form), form))
                 .set("attributes", ResourceMessages.attributes(offer.attributes()))
@@ -53,10 +53,10 @@ public final class OfferMessages {
                 : offered.filter(kind -> kind.reservations().size() < 2);
     }
 
-    private static Message url(Offer offer, int agentPort) {
+    private static Message url(String hostname, String ip, int agentPort) {
         var address = Message.builder(ADDRESS)
-                .set("hostname", offer.hostname())
-                .set("ip", offer.ip())
+                .set("hostname", hostname)
+                .set("ip", ip)
                 .set("port", (long) agentPort)
                 .build();
         return Message.builder(URL)
@@ -77,11 +77,12 @@ public final class OfferMessages {
     }
 
     /** Mesos' {@code InverseOffer}: about all that the framework has on the agent, so of no resources. */
-    public static Message write(InverseOffer offer) {
+    public static Message write(InverseOffer offer, KnownAgent agent) {
         return Message.builder(Schema.mesosV1().message("InverseOffer"))
                 .set("id", StatusMessages.id("OfferID", offer.id()))
                 .set("framework_id", StatusMessages.id("FrameworkID", offer.frameworkId()))
                 .set("agent_id", StatusMessages.id("AgentID", offer.agentId()))
+                .set("url", agent.info().map(info -> url(info.hostname(), info.ip(), info.port())))
                 .set("unavailability", unavailability(offer.unavailability()))
                 .build();
     }

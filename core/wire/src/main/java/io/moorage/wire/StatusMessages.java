@@ -39,7 +39,7 @@ public final class StatusMessages {
                 .set("executor_id", executor(status))
                 .set("timestamp", seconds(status.timestamp()))
                 .set("uuid", status.uuid().map(StatusMessages::uuid))
-                .set("healthy", status.healthy())
+                .set("healthy", healthy(status))
                 .set("data", status.executor().map(ExecutorReport::data).filter(data -> data.length() > 0))
                 .set("labels", status.executor().flatMap(report -> LabelMessages.write(report.labels())))
                 .set("check_status", status.check().map(StatusMessages::check))
@@ -50,6 +50,14 @@ public final class StatusMessages {
                                 .filter(since -> unreachable(status))
                                 .map(StatusMessages::time))
                 .build();
+    }
+
+    /** Mesos reports health while a task runs, and afterwards only for a task that was killed as unhealthy. */
+    public static Optional<Boolean> healthy(TaskStatus status) {
+        if (status.state() == TaskState.TASK_RUNNING) {
+            return status.healthy();
+        }
+        return status.healthy().filter(healthy -> !healthy && status.state() == TaskState.TASK_KILLED);
     }
 
     private static Message check(CheckStatus status) {
@@ -78,6 +86,8 @@ public final class StatusMessages {
             return status.executor().map(report -> id("ExecutorID", report.executorId()));
         }
         return status.source() == StatusSource.EXECUTOR
+                        || (status.source() == StatusSource.AGENT
+                                && status.container().isPresent())
                 ? Optional.of(id("ExecutorID", status.taskId()))
                 : Optional.empty();
     }
@@ -140,13 +150,18 @@ public final class StatusMessages {
     /**
      * The UUID that 16 bytes are.
      *
-     * @throws WireException in Mesos' words if they are not 16
+     * @throws WireException in Mesos' words if they are not a UUID of version 1 to 5
      */
     public static StatusUuid uuid(Blob bytes) throws WireException {
-        if (bytes.length() != 2 * Long.BYTES) {
+        if (bytes.length() != 2 * Long.BYTES || !hasVersion(bytes.toBytes())) {
             throw new WireException("Not a valid UUID");
         }
         var bits = ByteBuffer.wrap(bytes.toBytes());
         return new StatusUuid(new UUID(bits.getLong(), bits.getLong()).toString());
+    }
+
+    private static boolean hasVersion(byte[] uuid) {
+        int version = (uuid[6] & 0xf0) >> 4;
+        return version >= 1 && version <= 5;
     }
 }

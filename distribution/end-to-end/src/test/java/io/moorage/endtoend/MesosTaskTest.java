@@ -55,6 +55,7 @@ class MesosTaskTest {
             framework.call(LAUNCH.formatted(offer.path("id"), offer.path("agent_id")));
 
             // when
+            framework.acknowledge(status(stream, "TASK_STARTING", ""));
             var running = status(stream, "TASK_RUNNING", "");
             framework.acknowledge(running);
             var checked = status(stream, "TASK_RUNNING", "REASON_TASK_CHECK_STATUS_UPDATED");
@@ -75,6 +76,13 @@ class MesosTaskTest {
                     .extracting(event -> event.findPath("uuid").asText())
                     .as("the next life of the agent tells nothing that is not new")
                     .containsOnly(checked.path("uuid").asText());
+
+            // when
+            var agentId = offer.path("agent_id");
+            machine.agent.signal("USR1");
+
+            // then
+            assertThat(first(stream, "FAILURE").at("/failure/agent_id")).isEqualTo(agentId);
         }
     }
 

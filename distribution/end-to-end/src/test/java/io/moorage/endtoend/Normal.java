@@ -20,6 +20,8 @@ final class Normal {
     private record Rule(Pattern pattern, String replacement) {}
 
     private static final Rule[] RULES = {
+        new Rule(Pattern.compile("\"(git_sha|build_date|build_user)\":\"[^\"]*\""), "\"$1\":\"\""),
+        new Rule(Pattern.compile("\"build_time\":[0-9.E]+"), "\"build_time\":1"),
         new Rule(Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(-[A-Z]?[0-9]+)*"), "ID"),
         new Rule(Pattern.compile("\"(uuid|status_update_uuid)\":\"[A-Za-z0-9+/]{22}==\""), "\"$1\":\"ID\""),
         new Rule(Pattern.compile("\"uuid\":\\{\"value\":\"[A-Za-z0-9+/]{22}==\""), "\"uuid\":{\"value\":\"ID\""),

@@ -235,6 +235,11 @@ public final class Agent implements AutoCloseable {
         return loop.ended();
     }
 
+    /** Asks the master to remove this agent, which then kills its tasks and ends. */
+    public void unregister() {
+        offer(new AgentInput.Unregister());
+    }
+
     /** Where the agent's own endpoints listen. */
     public int httpPort() {
         return http.port();

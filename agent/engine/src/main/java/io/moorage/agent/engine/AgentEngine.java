@@ -87,6 +87,7 @@ public final class AgentEngine {
                     streams.stop();
                 }
             }
+            case AgentInput.Unregister() -> leaving.unregister(turn, session);
             case AgentInput.Deadline() -> deadline(turn);
         }
         image = turn.image();

@@ -59,4 +59,7 @@ public sealed interface AgentInput {
 
     /** A call of the executor in the container. */
     record FromExecutor(ContainerId containerId, ExecutorCall call) implements AgentInput {}
+
+    /** The operator wants this agent to leave the cluster permanently. */
+    record Unregister() implements AgentInput {}
 }

@@ -115,6 +115,10 @@ final class Containers {
         boolean told = held.state() == TaskState.TASK_RUNNING || held.state() == TaskState.TASK_KILLING;
         if (!told && !turn.image().abandoned(held.key())) {
             var up = turn.image().task(held.key()).orElseThrow();
+            if (up.terms().startingState() && up.state() == TaskState.TASK_STAGING) {
+                streams.queue(turn, session, up, Statuses.starting(turn, up, ""));
+                up = turn.image().task(held.key()).orElseThrow();
+            }
             streams.queue(turn, session, up, Statuses.running(turn, up));
         }
         if (held.killDeadline().isPresent()) {

@@ -2,6 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.TaskKey;
 import io.moorage.link.ToAgent;
+import io.moorage.link.ToMaster;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,14 @@ final class Leaving {
     private static void sayNoMoreOf(Turn turn, TaskKey task) {
         if (turn.image().task(task).isPresent() && !turn.image().abandoned(task)) {
             turn.journal(new JournalRecord.EndTold(task.frameworkId(), task.taskId()));
+        }
+    }
+
+    void unregister(Turn turn, Session session) {
+        if (session.registered()) {
+            session.send(turn, new ToMaster.Unregister());
+        } else {
+            turn.note("Cannot unregister: no master is connected. Retry later, or stop the agent and mark it gone.");
         }
     }
 

@@ -15,6 +15,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,21 @@ public sealed interface DurableChange extends Change {
     record NumbersGiven(int nextAgentNumber, long nextFrameworkNumber) implements DurableChange {}
 
     @TypeName("AgentAdmitted")
-    record AgentAdmitted(AgentId agentId, int slot, String hostname, Instant at) implements DurableChange {}
+    record AgentAdmitted(
+            AgentId agentId,
+            int slot,
+            String hostname,
+            Instant at,
+            @Compatible("Only shown to operators.") Resources resources)
+            implements DurableChange {
+        public AgentAdmitted {
+            resources = resources == null ? Resources.NONE : resources;
+        }
+
+        public AgentAdmitted(AgentId agentId, int slot, String hostname, Instant at) {
+            this(agentId, slot, hostname, at, Resources.NONE);
+        }
+    }
 
     @TypeName("AgentReadmitted")
     record AgentReadmitted(AgentId agentId, Instant at) implements DurableChange {}

@@ -76,6 +76,9 @@ public sealed interface Command {
     /** A registered agent has no task of the framework left. */
     record AgentShutDownFramework(AgentId agentId, long session, FrameworkId frameworkId) implements Command {}
 
+    /** An agent asks to leave the cluster permanently. */
+    record UnregisterAgent(AgentId agentId, long session) implements Command {}
+
     /** A plugin's scheduler was made and wants to be heard. */
     record SubscribePlugin(PluginId pluginId, Incarnation incarnation, FrameworkInfo info) implements Command {}
 

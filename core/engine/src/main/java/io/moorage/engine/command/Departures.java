@@ -26,7 +26,7 @@ final class Departures {
      * @param tasks what frameworks are told of their tasks
      * @param fate and of the agent
      */
-    record Farewell(List<ToAgent> toAgent, String sentence, String tasks, AgentFate fate) {
+    record Farewell(List<ToAgent> toAgent, String sentence, String tasks, StatusReason reason, AgentFate fate) {
         Farewell {
             toAgent = List.copyOf(toAgent);
         }
@@ -37,13 +37,7 @@ final class Departures {
         view.agent(id).ifPresent(agent -> {
             Rescinds.offersOf(view, draft, agent, Cause.AGENT_LEFT);
             LostTasks.tell(
-                    view,
-                    draft,
-                    agent,
-                    TaskState.TASK_GONE_BY_OPERATOR,
-                    StatusReason.AGENT_REMOVED_BY_OPERATOR,
-                    farewell.tasks(),
-                    now);
+                    view, draft, agent, TaskState.TASK_GONE_BY_OPERATOR, farewell.reason(), farewell.tasks(), now);
             if (agent.connected()) {
                 farewell.toAgent().forEach(message -> draft.effect(new SendToAgent(agent.session(), message)));
                 draft.effect(new CloseAgentLink(agent.session(), farewell.sentence()));

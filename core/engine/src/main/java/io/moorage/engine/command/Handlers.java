@@ -57,6 +57,7 @@ public final class Handlers {
     private final AgentLinkClosedHandler agentLinkClosed = new AgentLinkClosedHandler();
     private final AgentUpdatesHandler agentUpdates = new AgentUpdatesHandler();
     private final AgentAcceptedLaunchHandler agentAcceptedLaunch = new AgentAcceptedLaunchHandler();
+    private final UnregisterAgentHandler unregisterAgent = new UnregisterAgentHandler();
     private final AgentShutDownFrameworkHandler agentShutDownFramework = new AgentShutDownFrameworkHandler();
     private final SubscribePluginHandler subscribePlugin = new SubscribePluginHandler();
     private final PluginStoppedHandler pluginStopped = new PluginStoppedHandler();
@@ -116,6 +117,7 @@ public final class Handlers {
             case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
             case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
             case AgentAcceptedLaunch c -> accept(parts, agentAcceptedLaunch.handle(view, c, now));
+            case Command.UnregisterAgent c -> accept(parts, unregisterAgent.handle(view, c, now));
             case AgentShutDownFramework c -> accept(parts, agentShutDownFramework.handle(view, c, now));
             case SubscribePlugin c -> accept(parts, subscribePlugin.handle(view, c, now));
             case PluginStopped c -> accept(parts, pluginStopped.handle(view, c, now));

@@ -35,6 +35,11 @@ final class KillHandler {
                 .filter(LiveAgent::connected)
                 .ifPresent(agent -> draft.effect(new SendToAgent(
                         agent.session(), new ToAgent.Kill(frameworkId, call.taskId(), call.gracePeriod()))));
+        if (task.isEmpty() && view.usesMesosApi(frameworkId)) {
+            // Reports an unreachable agent. A plugin that answers each status with a kill would loop.
+            Reconciliation.answer(view, key, agentId, now)
+                    .ifPresent(status -> Outbox.update(view, draft, frameworkId, status));
+        }
         return draft.build();
     }
 

@@ -25,7 +25,10 @@ final class LostTasks {
             Instant now) {
         for (var task : notOver(agent).toList()) {
             var frameworkId = task.key().frameworkId();
-            boolean aware = view.partitionAware(frameworkId);
+            // Mesos reports TASK_LOST for a removed agent that was not marked gone, even to partition-aware frameworks.
+            boolean removed = state == TaskState.TASK_GONE_BY_OPERATOR && reason == StatusReason.AGENT_REMOVED;
+            boolean aware = view.partitionAware(frameworkId) && !(removed && view.usesMesosApi(frameworkId));
+            var awareReason = removed ? StatusReason.AGENT_REMOVED_BY_OPERATOR : reason;
             Outbox.update(
                     view,
                     draft,
@@ -33,7 +36,7 @@ final class LostTasks {
                     Statuses.of(
                             task.key().taskId(),
                             Statuses.legacy(state, aware),
-                            aware ? reason : StatusReason.AGENT_REMOVED, // the one that older frameworks know
+                            aware ? awareReason : StatusReason.AGENT_REMOVED, // the one that older frameworks know
                             sentence,
                             Optional.of(agent.id()),
                             now));

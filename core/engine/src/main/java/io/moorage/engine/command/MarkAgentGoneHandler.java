@@ -1,6 +1,7 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.StatusReason;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.engine.change.DurableChange.AgentMarkedGone;
 import io.moorage.engine.command.Command.MarkAgentGone;
@@ -37,13 +38,14 @@ final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
                 List.of(new ToAgent.MarkedGone(sentence(id))),
                 sentence(id),
                 "Agent '%s' was marked gone by an operator.".formatted(host),
+                StatusReason.AGENT_REMOVED_BY_OPERATOR,
                 AgentFate.GONE);
         draft.change(new AgentMarkedGone(id, now));
         Departures.leave(view, draft, id, farewell, now);
     }
 
     static String sentence(AgentId id) {
-        return "Agent '%s' was permanently marked gone, either by an operator or because it was unreachable for too long. Start it with an empty data directory to join as a new agent."
+        return "Agent '%s' was permanently marked gone, either by an operator or because it unregistered or was unreachable for too long. Start it with an empty data directory to join as a new agent."
                 .formatted(id.value());
     }
 

@@ -94,7 +94,7 @@ final class OfferUse {
                     .values()
                     .forEach(executor -> draft.change(new LiveChange.ExecutorAdded(agent.id(), executor)));
             draft.change(new TasksLaunched(frameworkId, role, agent.id(), launched, held));
-            var terms = LaunchTerms.of(role, framework());
+            var terms = LaunchTerms.of(role, framework()).withStartingState(view.usesMesosApi(frameworkId));
             draft.effect(new SendToAgent(
                     agent.session(),
                     new ToAgent.Launch(

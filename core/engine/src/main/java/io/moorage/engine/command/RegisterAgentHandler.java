@@ -104,7 +104,9 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         var draft = new Result.Draft();
         int slot = view.decided().nextAgentNumber();
         var id = new AgentId("%s-A%d".formatted(view.epoch().clusterId().value(), slot));
-        draft.change(new AgentAdmitted(id, slot, command.register().info().hostname(), now));
+        var info = command.register().info();
+        draft.change(new AgentAdmitted(
+                id, slot, info.hostname(), now, info.resources().unreserved()));
         identify(view, draft, command, id);
         return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(id)))
                 .build();

@@ -3,6 +3,7 @@ package io.moorage.engine.command;
 import io.moorage.api.AgentId;
 import io.moorage.api.MachineId;
 import io.moorage.api.MachineMode;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.engine.change.DurableChange.AgentTakenDown;
@@ -81,6 +82,7 @@ final class StartMaintenanceHandler implements Handler<StartMaintenance> {
                 DownMachines.orders(sentence, told),
                 sentence,
                 "An operator took machine '%s' down.".formatted(machine),
+                StatusReason.AGENT_REMOVED,
                 AgentFate.UNREACHABLE);
         draft.change(new AgentTakenDown(id, now, told));
         Departures.leave(view, draft, id, farewell, now);

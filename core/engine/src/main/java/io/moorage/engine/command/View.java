@@ -99,4 +99,12 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
     public List<LiveAgent> agents() {
         return state.agents();
     }
+
+    /** Whether the framework subscribed over HTTP and is not a plugin. */
+    boolean usesMesosApi(FrameworkId id) {
+        return decided()
+                .framework(id)
+                .filter(framework -> framework.plugin().isEmpty())
+                .isPresent();
+    }
 }

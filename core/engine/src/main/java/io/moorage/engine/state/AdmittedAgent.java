@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param identity the name in the certificate that it shows; absent if nobody asked for one yet
  * @param drain present from the order to drain it until it is reactivated; such an agent is deactivated, too
  * @param told tasks whose end their frameworks heard when its machine was taken down; none once it is back
+ * @param resources the unreserved resources with which it first registered
  */
 public record AdmittedAgent(
         AgentId id,
@@ -28,17 +29,19 @@ public record AdmittedAgent(
         Optional<Instant> deactivatedAt,
         Optional<DrainInfo> drain,
         Optional<String> identity,
-        List<TaskKey> told) {
+        List<TaskKey> told,
+        Resources resources) {
     public AdmittedAgent {
         // A page of a master that knows nothing of these leaves them out, and a codec then gives null.
         converted = converted == null ? Resources.NONE : converted;
         deactivatedAt = deactivatedAt == null ? Optional.empty() : deactivatedAt;
         drain = drain == null ? Optional.empty() : drain;
         identity = identity == null ? Optional.empty() : identity;
+        resources = resources == null ? Resources.NONE : resources;
         told = told == null ? List.of() : List.copyOf(told);
     }
 
-    static AdmittedAgent admitted(AgentId id, int slot, String hostname, Instant at) {
+    static AdmittedAgent admitted(AgentId id, int slot, String hostname, Instant at, Resources resources) {
         return new AdmittedAgent(
                 id,
                 slot,
@@ -49,7 +52,8 @@ public record AdmittedAgent(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                resources);
     }
 
     AdmittedAgent with(Standing other, Instant at) {
@@ -57,7 +61,8 @@ public record AdmittedAgent(
     }
 
     private AdmittedAgent with(Standing other, Instant at, List<TaskKey> ended) {
-        return new AdmittedAgent(id, slot, hostname, other, at, converted, deactivatedAt, drain, identity, ended);
+        return new AdmittedAgent(
+                id, slot, hostname, other, at, converted, deactivatedAt, drain, identity, ended, resources);
     }
 
     AdmittedAgent takenDown(Instant at, List<TaskKey> ended) {
@@ -65,16 +70,28 @@ public record AdmittedAgent(
     }
 
     AdmittedAgent with(Resources others) {
-        return new AdmittedAgent(id, slot, hostname, standing, since, others, deactivatedAt, drain, identity, told);
+        return new AdmittedAgent(
+                id, slot, hostname, standing, since, others, deactivatedAt, drain, identity, told, resources);
     }
 
     AdmittedAgent identified(String name) {
         return new AdmittedAgent(
-                id, slot, hostname, standing, since, converted, deactivatedAt, drain, Optional.of(name), told);
+                id,
+                slot,
+                hostname,
+                standing,
+                since,
+                converted,
+                deactivatedAt,
+                drain,
+                Optional.of(name),
+                told,
+                resources);
     }
 
     private AdmittedAgent with(Optional<Instant> deactivated, Optional<DrainInfo> drained) {
-        return new AdmittedAgent(id, slot, hostname, standing, since, converted, deactivated, drained, identity, told);
+        return new AdmittedAgent(
+                id, slot, hostname, standing, since, converted, deactivated, drained, identity, told, resources);
     }
 
     AdmittedAgent deactivated(Instant at) {
@@ -95,7 +112,7 @@ public record AdmittedAgent(
 
     /** What was made of it is forgotten with it; whose it was is not. */
     AdmittedAgent gone(Instant at) {
-        var gone = admitted(id, slot, hostname, at).with(Standing.GONE, at);
+        var gone = admitted(id, slot, hostname, at, Resources.NONE).with(Standing.GONE, at);
         return identity.map(gone::identified).orElse(gone);
     }
 

@@ -120,7 +120,8 @@ public final class DecidedAppliers {
     }
 
     private static Decided agentAdmitted(Decided decided, AgentAdmitted change) {
-        return decided.with(AdmittedAgent.admitted(change.agentId(), change.slot(), change.hostname(), change.at()))
+        return decided.with(AdmittedAgent.admitted(
+                        change.agentId(), change.slot(), change.hostname(), change.at(), change.resources()))
                 .withNumbers(change.slot() + 1, 0);
     }
 

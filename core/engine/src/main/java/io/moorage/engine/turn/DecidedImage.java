@@ -77,7 +77,8 @@ public final class DecidedImage implements CommittedImage {
     static List<DurableChange> changesOf(Decided decided) {
         var changes = new ArrayList<DurableChange>();
         decided.agents().values().forEach(agent -> {
-            changes.add(new DurableChange.AgentAdmitted(agent.id(), agent.slot(), agent.hostname(), agent.since()));
+            changes.add(new DurableChange.AgentAdmitted(
+                    agent.id(), agent.slot(), agent.hostname(), agent.since(), agent.resources()));
             if (agent.standing() == Standing.UNREACHABLE) {
                 changes.add(new DurableChange.AgentMarkedUnreachable(agent.id(), agent.since()));
             }

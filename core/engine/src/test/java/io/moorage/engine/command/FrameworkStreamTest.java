@@ -10,8 +10,10 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -273,5 +275,25 @@ class FrameworkStreamTest {
         assertThat(speaker(ID)).isEmpty();
         var back = subscribe(Optional.of(ID), info(Duration.ZERO));
         assertThat(heard(back)).contains(new SchedulerEvent.Subscribed(ID));
+    }
+
+    @Test
+    void shouldAnswerAKillOnAnUnreachableAgent() {
+        // given
+        var stream = subscribe(Optional.of(ID), info(Duration.ZERO));
+        agent.closeLink();
+        scene.advance(Duration.ofMinutes(11));
+
+        // when
+        call(
+                stream,
+                Optional.empty(),
+                new SchedulerCall.Kill(new TaskId("t"), Optional.of(agent.id()), Optional.empty()));
+
+        // then
+        assertThat(heard(stream).getLast()).isInstanceOfSatisfying(SchedulerEvent.Update.class, update -> {
+            assertThat(update.status().state()).isEqualTo(TaskState.TASK_UNREACHABLE);
+            assertThat(update.status().reason()).contains(StatusReason.RECONCILIATION);
+        });
     }
 }

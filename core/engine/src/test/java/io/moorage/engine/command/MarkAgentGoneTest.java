@@ -68,6 +68,15 @@ class MarkAgentGoneTest {
     }
 
     @Test
+    void shouldIgnoreAnUnregistrationFromAnOldConnection() {
+        // when
+        scene.submit(new Command.UnregisterAgent(agent.id(), agent.session() - 1));
+
+        // then
+        assertThat(decided().gone()).isFalse();
+    }
+
+    @Test
     void shouldRefuseItForEver() {
         // given
         markGone(agent.id());

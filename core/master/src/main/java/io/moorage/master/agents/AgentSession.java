@@ -298,6 +298,7 @@ final class AgentSession {
                 registered(id -> submit(new Command.AgentAcceptedLaunch(id, number, accepted)));
             case ToMaster.FrameworkShutDown ended ->
                 registered(id -> submit(new Command.AgentShutDownFramework(id, number, ended.frameworkId())));
+            case ToMaster.Unregister leaving -> registered(id -> submit(new Command.UnregisterAgent(id, number)));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);

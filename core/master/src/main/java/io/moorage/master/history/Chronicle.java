@@ -18,7 +18,9 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.turn.Turn;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +41,13 @@ public final class Chronicle {
 
     private final Map<TaskKey, TaskStory> tasks = new ConcurrentHashMap<>();
     private final Map<FrameworkId, FrameworkPast> frameworks = new ConcurrentHashMap<>();
+    private final Map<AgentId, Instant> reregistrations = new ConcurrentHashMap<>();
     private final Listener listener;
     private volatile Counts counts = new Counts(frameworks);
 
     // The loop's own from here on.
     private ClusterState before = ClusterState.EMPTY;
+    private final Set<AgentId> neverConnected = new HashSet<>();
 
     /** Hears on the loop what operators are told, in order; must not block. */
     public interface Listener {
@@ -58,6 +62,8 @@ public final class Chronicle {
     public void began() {
         tasks.clear();
         frameworks.clear();
+        reregistrations.clear();
+        neverConnected.clear();
         counts = new Counts(frameworks);
         before = ClusterState.EMPTY;
     }
@@ -102,6 +108,7 @@ public final class Chronicle {
                 past(revived.frameworkId()).refusals().clear(revived.roles());
             case LiveChange.FrameworkRemoved removed -> removed(turn, removed.frameworkId(), now);
             case LiveChange.OffersMade made -> counts.add("allocator/mesos/allocation_runs");
+            case DurableChange.AgentAdmitted admitted -> neverConnected.add(admitted.agentId());
             case DurableChange.AgentDeactivated deactivated -> shown(turn, deactivated.agentId());
             case DurableChange.AgentDrainStarted started -> shown(turn, started.agentId());
             case DurableChange.AgentDrained drained -> shown(turn, drained.agentId());
@@ -179,6 +186,13 @@ public final class Chronicle {
         var knownBefore = before.agent(change.agentId());
         var reported = new HashMap<TaskKey, TaskStory>();
         for (var task : change.tasks()) {
+            if (turn.after()
+                    .decided()
+                    .framework(task.frameworkId())
+                    .filter(framework -> framework.tornDownAt().isEmpty())
+                    .isEmpty()) {
+                continue; // It was recorded as killed when its framework was removed.
+            }
             var key = new TaskKey(task.frameworkId(), task.task().taskId());
             var role = turn.after().agent(change.agentId()).stream()
                     .flatMap(agent -> Optional.ofNullable(agent.tasks().get(key)).stream())
@@ -206,7 +220,10 @@ public final class Chronicle {
                 tell(new Happening.TaskAdded(story));
             }
         });
-        boolean isNew = before.decided().agent(change.agentId()).isEmpty();
+        boolean isNew = neverConnected.remove(change.agentId());
+        if (!isNew) {
+            reregistrations.put(change.agentId(), now);
+        }
         counts.add(isNew ? "master/messages_register_slave" : "master/messages_reregister_slave");
         counts.add(isNew ? "master/slave_registrations" : "master/slave_reregistrations");
         if (knownBefore.isEmpty()) {
@@ -215,6 +232,7 @@ public final class Chronicle {
     }
 
     private void removed(Turn turn, AgentId id, Instant now) {
+        reregistrations.remove(id);
         var agent = before.agent(id);
         if (agent.isEmpty()) {
             return;
@@ -312,10 +330,16 @@ public final class Chronicle {
 
     /** Its tasks are killed wherever they are; as in Mesos they count as that at once. */
     private void removed(Turn turn, FrameworkId id, Instant now) {
-        var framework = before.live().framework(id);
-        framework.ifPresent(known -> known.tasks().keySet().forEach(taskId -> {
-            var task = tasks.remove(new TaskKey(id, taskId));
-            if (task != null && !task.state().terminal()) {
+        var left = new ArrayList<TaskStory>();
+        past(id).removeUnreachable().forEach(task -> left.add(task.with(TaskState.TASK_UNREACHABLE, Optional.empty())));
+        before.live()
+                .framework(id)
+                .ifPresent(known -> known.tasks()
+                        .keySet()
+                        .forEach(taskId -> Optional.ofNullable(tasks.remove(new TaskKey(id, taskId)))
+                                .ifPresent(left::add)));
+        for (var task : left) {
+            if (!task.state().terminal()) {
                 var killed = task.with(TaskState.TASK_KILLED, Optional.empty());
                 var status = bare(
                         killed,
@@ -325,10 +349,10 @@ public final class Chronicle {
                         now);
                 complete(killed.with(TaskState.TASK_KILLED, Optional.of(status)));
                 tell(killed, status);
-            } else if (task != null) {
+            } else {
                 complete(task);
             }
-        }));
+        }
         turn.after().decided().framework(id).ifPresent(over -> tell(new Happening.FrameworkRemoved(id, over.info())));
         frameworks.keySet().retainAll(turn.after().decided().frameworks().keySet());
     }
@@ -351,6 +375,11 @@ public final class Chronicle {
     /** What is remembered of a framework, which may be nothing. */
     public FrameworkPast framework(FrameworkId id) {
         return frameworks.getOrDefault(id, FrameworkPast.NONE);
+    }
+
+    /** When the agent last registered again; empty while it is on its first connection. */
+    public Optional<Instant> reregistered(AgentId id) {
+        return Optional.ofNullable(reregistrations.get(id));
     }
 
     public Counts counts() {

@@ -71,6 +71,12 @@ public final class FrameworkPast {
         shrink(tasksMax);
     }
 
+    synchronized List<TaskStory> removeUnreachable() {
+        var removed = unreachable();
+        unreachable.clear();
+        return removed;
+    }
+
     /** Its agent is back. */
     synchronized Optional<TaskStory> find(TaskKey task) {
         return Optional.ofNullable(unreachable.remove(task));

@@ -62,7 +62,8 @@ public record TaskStory(
         var kept = info.toBuilder()
                 .command(FORGOTTEN)
                 .container(info.container().filter(TaskStory::isShort))
-                .healthChecks(List.of())
+                .healthChecks(
+                        info.healthCheck().filter(TaskStory::isShort).stream().toList())
                 .check(Optional.empty())
                 .labels(characters > TEXT_MAX ? new TreeMap<>() : info.labels())
                 .discovery(info.discovery().filter(TaskStory::isShort))

@@ -114,7 +114,8 @@ public final class FrameworkStreams {
                 state.decided()
                         .agent(id)
                         .filter(agent -> agent.standing() == AdmittedAgent.Standing.UNREACHABLE)
-                        .map(AdmittedAgent::since));
+                        .map(AdmittedAgent::since),
+                state.agent(id).map(agent -> agent.info()));
     }
 
     /** On the loop: this master does not lead any more. */

@@ -29,6 +29,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -221,7 +222,8 @@ public final class SchedulerRoutes {
                     chronicle.counts().read(call, submit.batch());
                     streams.stream(submit.incarnation())
                             .filter(stream -> !submit.told().isEmpty())
-                            .ifPresent(stream -> FrameworkStreams.say(stream, () -> new Said(submit.told(), false)));
+                            .ifPresent(stream ->
+                                    FrameworkStreams.say(stream, () -> Said.rejections(submit.told(), Instant.now())));
                     FrameworkAudit.tasks(audit, context, call);
                     context.response().setStatusCode(202).end();
                 } else {

@@ -44,6 +44,7 @@ final class AgentPages {
         }
         out.text("pid", agent.pid())
                 .time("registered_time", agent.admitted().since())
+                .time("reregistered_time", agent.reregistered())
                 .resources("resources", info.resources())
                 .resources("used_resources", agent.live().used())
                 .resources("offered_resources", agent.offered())

@@ -1,6 +1,7 @@
 package io.moorage.master.operator;
 
 import io.moorage.api.TaskState;
+import io.moorage.endpoints.BuildInfo;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.TaskStory;
@@ -92,8 +93,8 @@ final class ClassicPages {
     }
 
     private void about(ClassicJson out, Published published) throws IOException {
-        out.text("version", MasterFacts.MESOS_VERSION)
-                .time("start_time", master.started())
+        BuildInfo.CURRENT.write(out);
+        out.time("start_time", master.started())
                 .time("elected_time", master.elected().get())
                 .text("id", id(published))
                 .text("pid", master.pid())
@@ -275,7 +276,7 @@ final class ClassicPages {
 
     void version(OutputStream bytes) throws IOException {
         try (var out = new ClassicJson(bytes)) {
-            out.object(() -> out.text("version", MasterFacts.MESOS_VERSION));
+            out.object(() -> BuildInfo.CURRENT.write(out));
         }
     }
 

@@ -21,6 +21,7 @@ import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.FrameworkPast;
 import io.moorage.master.history.TaskStory;
 import io.moorage.master.loop.Published;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -54,8 +55,13 @@ final class Cluster {
         offersByFramework = offers.stream().collect(Collectors.groupingBy(MadeOffer::frameworkId));
         agents = state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
-                .flatMap(admitted ->
-                        agent(state, admitted, offersByAgent.getOrDefault(admitted.id(), List.of()), Sight.ALL)
+                .flatMap(
+                        admitted -> agent(
+                                state,
+                                admitted,
+                                offersByAgent.getOrDefault(admitted.id(), List.of()),
+                                Sight.ALL,
+                                chronicle)
                                 .stream())
                 .toList();
         executorsByFramework = executors(state)
@@ -70,7 +76,7 @@ final class Cluster {
     }
 
     private static Optional<Agent> agent(
-            ClusterState state, AdmittedAgent admitted, List<MadeOffer> offers, Sight sight) {
+            ClusterState state, AdmittedAgent admitted, List<MadeOffer> offers, Sight sight, Chronicle chronicle) {
         return state.live()
                 .agent(admitted)
                 .map(live -> SightApplier.apply(state, live, sight))
@@ -82,12 +88,13 @@ final class Cluster {
                                         task -> task.key().taskId().value()))
                                 .toList(),
                         offers,
-                        state.whyNotOffered(admitted.id()).isEmpty()));
+                        state.whyNotOffered(admitted.id()).isEmpty(),
+                        chronicle.reregistered(admitted.id())));
     }
 
     /** What somebody may see of one agent, without what is offered of it. */
-    static Optional<Agent> agent(ClusterState state, AgentId id, Sight sight) {
-        return state.decided().agent(id).flatMap(admitted -> agent(state, admitted, List.of(), sight));
+    static Optional<Agent> agent(ClusterState state, AgentId id, Sight sight, Chronicle chronicle) {
+        return state.decided().agent(id).flatMap(admitted -> agent(state, admitted, List.of(), sight, chronicle));
     }
 
     /** One framework alone, without its tasks that are over. */
@@ -119,7 +126,13 @@ final class Cluster {
      * @param tasks by id
      * @param active whether it may be offered
      */
-    record Agent(AdmittedAgent admitted, LiveAgent live, List<LiveTask> tasks, List<MadeOffer> offers, boolean active) {
+    record Agent(
+            AdmittedAgent admitted,
+            LiveAgent live,
+            List<LiveTask> tasks,
+            List<MadeOffer> offers,
+            boolean active,
+            Optional<Instant> reregistered) {
         String id() {
             return admitted.id().value();
         }

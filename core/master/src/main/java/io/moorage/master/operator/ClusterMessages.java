@@ -44,6 +44,7 @@ final class ClusterMessages {
                 .set("version", MasterFacts.MESOS_VERSION)
                 .set("pid", agent.pid())
                 .set("registered_time", time(agent.admitted().since()))
+                .set("reregistered_time", agent.reregistered().map(StatusMessages::time))
                 .set(
                         "total_resources",
                         ResourceMessages.shown(agent.live().info().resources(), Optional.empty()))

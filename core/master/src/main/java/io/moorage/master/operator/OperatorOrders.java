@@ -79,6 +79,7 @@ final class OperatorOrders {
             }
             case "START_MAINTENANCE" -> {
                 var machines = machines(body, "machines");
+                requireNotDown(machines, state);
                 yield plain(ticket -> new Command.StartMaintenance(ticket, machines));
             }
             case "STOP_MAINTENANCE" -> {
@@ -130,6 +131,14 @@ final class OperatorOrders {
                         body, new ResourceOperation.Shrink(volume(body), amount(body.message("subtract"), "subtract")));
             default -> throw new IllegalArgumentException("'%s' is not a mutating call.".formatted(type));
         };
+    }
+
+    private static void requireNotDown(List<MachineId> machines, ClusterState state) {
+        for (var machine : machines) {
+            if (state.decided().maintenance().down().contains(machine)) {
+                throw new IllegalArgumentException("Machine '%s' is already down.".formatted(machine));
+            }
+        }
     }
 
     private static Order plain(Function<Ticket, Command> command) {

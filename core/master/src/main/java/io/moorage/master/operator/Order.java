@@ -61,9 +61,11 @@ record Order(
     }
 
     private static boolean lacks(ClusterState state, AgentId id, ResourceOperation change) {
-        return state.agent(id)
-                .filter(agent -> !agent.info().resources().contains(change.consumed()))
-                .isPresent();
+        // Mesos treats destroying a missing volume as an invalid request.
+        return !(change instanceof ResourceOperation.Destroy)
+                && state.agent(id)
+                        .filter(agent -> !agent.info().resources().contains(change.consumed()))
+                        .isPresent();
     }
 
     private static int usual(RefusalCode code) {

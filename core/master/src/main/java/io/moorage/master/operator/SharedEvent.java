@@ -61,7 +61,7 @@ final class SharedEvent {
             case Happening.TaskUpdated updated ->
                 sight.tasks(after, updated.task().frameworkId()) ? Optional.of(message(updated)) : Optional.empty();
             case Happening.AgentAdded added ->
-                Cluster.agent(added.after(), added.agentId(), sight)
+                Cluster.agent(added.after(), added.agentId(), sight, chronicle)
                         .map(agent -> event("AGENT_ADDED", "AgentAdded", "agent", ClusterMessages.agent(agent)));
             case Happening.AgentRemoved removed ->
                 Optional.of(event("AGENT_REMOVED", "AgentRemoved", "agent_id", id("AgentID", removed.agentId())));

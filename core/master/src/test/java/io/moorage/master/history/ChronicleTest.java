@@ -279,4 +279,27 @@ class ChronicleTest {
         assertThat(chronicle.counts().tally().of("master/task_killed/source_master/reason_framework_removed"))
                 .isEqualTo(1);
     }
+
+    @Test
+    void shouldRecordAnUnreachableTaskAsKilledOnceWhenItsFrameworkIsRemoved() {
+        // given
+        launch("t");
+        turn(new DurableChange.AgentMarkedUnreachable(AGENT, NOW), new LiveChange.AgentRemoved(AGENT));
+
+        // when
+        turn(new DurableChange.FrameworkTornDown(FRAMEWORK, NOW), new LiveChange.FrameworkRemoved(FRAMEWORK));
+        heard.clear();
+        turn(
+                new DurableChange.AgentReadmitted(AGENT, NOW),
+                connected(new ReportedTask(FRAMEWORK, task("t"), TaskState.TASK_RUNNING)));
+        turn(new LiveChange.TaskForgotten(key("t"), AGENT));
+
+        // then
+        assertThat(chronicle.framework(FRAMEWORK).completed())
+                .extracting(TaskStory::state)
+                .containsExactly(TaskState.TASK_KILLED);
+        assertThat(chronicle.framework(FRAMEWORK).unreachable()).isEmpty();
+        assertThat(heard).noneMatch(Happening.TaskAdded.class::isInstance);
+        assertThat(chronicle.reregistered(AGENT)).contains(NOW);
+    }
 }

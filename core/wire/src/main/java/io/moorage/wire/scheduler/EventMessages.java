@@ -13,6 +13,7 @@ import io.moorage.wire.OfferMessages;
 import io.moorage.wire.ResourceMessages.Form;
 import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class EventMessages {
                         "INVERSE_OFFERS",
                         "inverse_offers",
                         inverse.inverseOffers().stream()
-                                .map(OfferMessages::write)
+                                .map(offer -> OfferMessages.write(offer, agents.apply(offer.agentId())))
                                 .toList()));
             case SchedulerEvent.RescindInverseOffer rescind ->
                 List.of(with(
@@ -109,6 +110,19 @@ final class EventMessages {
                 .set("agent_id", task.message("agent_id"))
                 .build();
         return with("UPDATE", "status", status);
+    }
+
+    /** Sets the timestamp of an UPDATE event; returns other events unchanged. */
+    static Message stamped(Message event, Instant now) {
+        return event.message("update")
+                .flatMap(update -> update.message("status"))
+                .map(status -> with(
+                        "UPDATE",
+                        "status",
+                        status.toBuilder()
+                                .set("timestamp", StatusMessages.seconds(now))
+                                .build()))
+                .orElse(event);
     }
 
     private static Message subscribed(SchedulerEvent.Subscribed subscribed, MasterFacts master) {

@@ -54,7 +54,7 @@ public final class FrameworkMessages {
                             info.text("name").orElseThrow(),
                             info.text("user").orElseThrow(),
                             roles,
-                            seconds(info.decimal("failover_timeout").orElse(0.0)),
+                            failoverTimeout(info.decimal("failover_timeout").orElse(0.0)),
                             capabilities,
                             info.text("hostname").orElse(""),
                             info.text("webui_url").orElse(""))
@@ -82,6 +82,14 @@ public final class FrameworkMessages {
         } catch (IllegalArgumentException e) {
             throw new WireException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static Duration failoverTimeout(double seconds) {
+        // Mesos stores a duration as 64-bit nanoseconds.
+        if (Math.abs(seconds) > Long.MAX_VALUE / 1e9) {
+            throw new IllegalArgumentException("The framework failover_timeout (%s) is invalid".formatted(seconds));
+        }
+        return seconds(seconds);
     }
 
     /** Mesos takes a negative time as none. */

@@ -10,6 +10,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.wire.KnownAgent;
 import io.moorage.wire.Message;
 import io.moorage.wire.WireException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +60,15 @@ public final class Subscriptions {
 
         public Said {
             messages = List.copyOf(messages);
+        }
+
+        /** The events that reject parts of a call received at this time. */
+        public static Said rejections(List<Message> events, Instant now) {
+            return new Said(
+                    events.stream()
+                            .map(event -> EventMessages.stamped(event, now))
+                            .toList(),
+                    false);
         }
     }
 

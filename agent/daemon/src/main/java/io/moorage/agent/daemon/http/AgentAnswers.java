@@ -1,7 +1,10 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.api.CommandInfo;
+import io.moorage.api.TaskInfo;
 import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.TaskDescription;
+import io.moorage.wire.DiscoveryMessages;
 import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
@@ -14,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Answers the calls of Mesos' operator API for agents that only read. */
 final class AgentAnswers {
@@ -140,13 +144,24 @@ final class AgentAnswers {
             return ExecutorMessages.summary(
                     executor.frameworkId(), executor.info().get(), form);
         }
+        var task = Stream.concat(executor.tasks().stream(), executor.completedTasks().stream())
+                .findFirst()
+                .flatMap(view -> view.held().task());
         return builder("ExecutorInfo")
+                .set("command", task.map(info -> program(info.command())))
+                .set("discovery", task.flatMap(TaskInfo::discovery).map(DiscoveryMessages::write))
                 .set("executor_id", id("ExecutorID", executor.id()))
                 .set("framework_id", id("FrameworkID", executor.frameworkId().value()))
                 .set("resources", ResourceMessages.write(executor.resources(), form))
                 .set("name", executor.name())
                 .set("source", executor.source())
                 .set("labels", LabelMessages.write(new TreeMap<>(executor.labels())));
+    }
+
+    /** A command task has no executor process, so its own program is reported, without arguments. */
+    private static Message program(CommandInfo command) {
+        var program = command.shell() ? "/bin/sh" : command.value();
+        return ExecutorMessages.commandLine(new CommandInfo(false, program, List.of(program), new TreeMap<>()));
     }
 
     private Message frameworks() {

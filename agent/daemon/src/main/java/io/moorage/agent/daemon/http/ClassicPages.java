@@ -4,13 +4,13 @@ import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.endpoints.AgentMessages;
+import io.moorage.endpoints.BuildInfo;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.endpoints.Page;
 import io.moorage.endpoints.TaskDescription;
 import io.moorage.link.LaunchTerms;
 import io.moorage.wire.OfferMessages;
 import io.moorage.wire.ResourceMessages;
-import io.moorage.wire.scheduler.MasterFacts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class ClassicPages {
     }
 
     void version(ClassicJson out, Page page) throws IOException {
-        out.object(() -> out.text("version", MasterFacts.MESOS_VERSION));
+        out.object(() -> BuildInfo.CURRENT.write(out));
     }
 
     void flags(ClassicJson out, Page page) throws IOException {
@@ -57,8 +57,8 @@ final class ClassicPages {
         var info = agent.info();
         var total = info.resources().withConverted(image.converted());
         out.object(() -> {
-            out.text("version", MasterFacts.MESOS_VERSION)
-                    .time("start_time", agent.started())
+            BuildInfo.CURRENT.write(out);
+            out.time("start_time", agent.started())
                     .text("id", ThisAgent.id(image))
                     .text("pid", agent.pid())
                     .text("hostname", info.hostname())
