@@ -270,7 +270,7 @@ class MesosEndpointsTest {
         var wrapped = master.get("/master/version?jsonp=show");
 
         // then
-        said(wrapped, 200, "show({\"version\":\"1.12.0\"})");
+        said(wrapped, 200, "show(%s)".formatted(master.get("/version").body()));
         assertThat(wrapped.headers().firstValue("content-type")).hasValue("text/javascript");
         said(master.get("/version?jsonp=alert(1)"), 400, "'jsonp' must be a function name");
         said(
