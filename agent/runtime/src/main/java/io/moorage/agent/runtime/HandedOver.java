@@ -26,8 +26,8 @@ public record HandedOver(List<String> argv, SortedMap<String, String> environmen
     /** Variables that shells set by themselves. */
     private static final List<String> OF_SHELLS = List.of("PWD", "OLDPWD", "SHLVL");
 
-    /** @param opening what that shell opens first, as a line of its own; empty for nothing */
-    static HandedOver of(String opening, List<String> argv, Map<String, String> environment) {
+    /** Wraps a command. {@code opening} is a line that the shell runs first, or empty. */
+    public static HandedOver of(String opening, List<String> argv, Map<String, String> environment) {
         var carried = new TreeMap<String, String>();
         var script = new StringBuilder(opening);
         var others = new ArrayList<String>();

@@ -7,8 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** As whom tasks run: as the users that their commands name, if their agent is root and may be somebody else; else as their agent does. */
 public final class HostUsers {
@@ -18,6 +21,12 @@ public final class HostUsers {
     private static final int GID = 3;
     private static final List<Path> PROGRAMS = List.of(Path.of("/usr/bin"), Path.of("/bin"), Path.of("/usr/sbin"));
 
+    /** A lookup starts a process, and one launch needs the user several times. */
+    private static final Duration CACHE_TTL = Duration.ofSeconds(1);
+
+    private record Lookup(Optional<HostUser> user, long atNanos) {}
+
+    private final Map<String, Lookup> recent = new ConcurrentHashMap<>();
     private final boolean switching;
     private volatile Optional<Path> setpriv = Optional.empty();
 
@@ -52,6 +61,15 @@ public final class HostUsers {
         if (!switching || contained || name.isEmpty() || name.equals(ROOTS_NAME)) {
             return Optional.empty();
         }
+        var cached = recent.get(name);
+        if (cached == null || System.nanoTime() - cached.atNanos() > CACHE_TTL.toNanos()) {
+            cached = new Lookup(lookUp(name), System.nanoTime());
+            recent.put(name, cached);
+        }
+        return cached.user();
+    }
+
+    private Optional<HostUser> lookUp(String name) throws IOException {
         var entry = entry(name);
         int uid = Integer.parseInt(entry[UID]);
         if (uid == ROOT) {

@@ -10,7 +10,6 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,22 +30,16 @@ public final class IsolatorChain {
 
     /** All contributions together, or the first refusal. */
     public Preparation prepare(ContainerConfig config, Limits limits) {
-        var environment = new TreeMap<String, String>();
-        var execPrefix = new ArrayList<String>();
-        var holding = limits;
+        var combined = Isolation.none(limits);
         for (var isolator : inOrder) {
-            switch (prepare(isolator, config, holding)) {
-                case Isolation isolation -> {
-                    isolation.environment().forEach(environment::putIfAbsent);
-                    execPrefix.addAll(0, isolation.execPrefix());
-                    holding = holding.tightened(isolation.limits());
-                }
+            switch (prepare(isolator, config, combined.limits())) {
+                case Isolation isolation -> combined = combined.plus(isolation);
                 case Preparation.Refused refused -> {
                     return refused;
                 }
             }
         }
-        return new Isolation(environment, execPrefix, holding);
+        return combined;
     }
 
     private static Preparation prepare(Isolator isolator, ContainerConfig config, Limits limits) {

@@ -70,8 +70,8 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
     }
 
     /**
-     * Isolates the container's first process. Called once per launch, shortly after the process starts; it may already
-     * have forked or exited.
+     * Isolates the container's first process. Called shortly after the process starts, and again after an agent
+     * restart. The process may already have forked or exited.
      */
     default void isolate(ContainerId containerId, long pid) {}
 
@@ -80,7 +80,7 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
 
     /**
      * Returns the pids of all live processes of the container, or no value if this isolator does not track them. Called
-     * repeatedly during the kill grace period.
+     * repeatedly during the kill grace period, and only for built-in isolators.
      */
     default Optional<List<Long>> processes(ContainerId containerId) {
         return Optional.empty();
@@ -90,7 +90,7 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
      * Kills the container's remaining processes. Called when the first process has exited or the container must
      * terminate immediately.
      *
-     * @return true if it is certain that no process remains, in which case the agent skips its own search
+     * @return true if it is certain that no process remains, in which case the agent may skip its own search
      */
     default boolean destroy(ContainerId containerId) {
         return false;
@@ -104,7 +104,7 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
         return Optional.empty();
     }
 
-    /** Releases everything created for the container. Called after its termination has been recorded. */
+    /** Releases everything created for the container. Called after it has terminated or failed to start. */
     default void cleanup(ContainerId containerId) {}
 
     /** Closes the isolator when the agent stops. Containers keep running and are later passed to {@link #recover}. */

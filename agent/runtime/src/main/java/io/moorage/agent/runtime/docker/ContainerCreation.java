@@ -52,8 +52,11 @@ final class ContainerCreation {
         var host = new HostConfig()
                 .withRestartPolicy(RestartPolicy.noRestart())
                 .withPrivileged(info.privileged())
-                .withMounts(ContainerMounts.of(container, info.volumes()))
-                .withNetworkMode(info.network().name().toLowerCase(Locale.ROOT))
+                .withMounts(ContainerMounts.of(container, info.volumes(), isolation))
+                .withNetworkMode(
+                        container.networks().isEmpty()
+                                ? info.network().name().toLowerCase(Locale.ROOT)
+                                : container.networks().getFirst().name())
                 .withLogConfig(new LogConfig(
                         // Unlike json-file, this driver preserves bytes that are not UTF-8.
                         LogConfig.LoggingType.LOCAL,
@@ -67,7 +70,8 @@ final class ContainerCreation {
         limit(host, isolation.limits());
         command(container.task().command(), create);
         publish(container, info, host, create);
-        var parameters = DockerParameters.apply(info.parameters(), create, host);
+        var parameters =
+                DockerParameters.apply(IsolatorOptions.apply(isolation, info.parameters(), host), create, host);
         var labels = new TreeMap<>(parameters.labels());
         labels.putAll(ContainerLabels.of(config.owner(), container));
         create.withName(ContainerLabels.name(config.owner(), container.containerId()))
@@ -110,7 +114,8 @@ final class ContainerCreation {
         if (info.portMappings().isEmpty()) {
             return;
         }
-        if (info.network() != ContainerInfo.Network.BRIDGE) {
+        if (info.network() != ContainerInfo.Network.BRIDGE
+                && container.networks().isEmpty()) {
             throw new IllegalArgumentException("port mappings require network BRIDGE, not " + info.network());
         }
         var ports = new Ports();

@@ -2,8 +2,10 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
+import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ final class ContainerMounts {
      *
      * @throws IllegalArgumentException with the reason, if a volume makes no sense
      */
-    static List<Mount> of(ContainerConfig config, List<Volume> volumes) throws IOException {
+    static List<Mount> of(ContainerConfig config, List<Volume> volumes, Isolation isolation) throws IOException {
         var sandbox = Path.of(config.sandbox());
         var mounts = new ArrayList<Mount>();
         mounts.add(bind(sandbox, SANDBOX, false));
@@ -30,7 +32,10 @@ final class ContainerMounts {
             mounts.add(bind(source(sandbox, volume), target(volume.containerPath()), volume.readOnly()));
         }
         for (var volume : config.volumes()) {
-            mounts.add(bind(existing(Path.of(volume.hostPath())), target(volume.containerPath()), false));
+            mounts.add(bind(HostVolumes.existing(Path.of(volume.hostPath())), target(volume.containerPath()), false));
+        }
+        for (var mount : isolation.mounts()) {
+            mounts.add(bind(Path.of(mount.hostPath()), target(mount.containerPath()), mount.readOnly()));
         }
         return mounts;
     }
@@ -44,27 +49,8 @@ final class ContainerMounts {
     }
 
     private static Path source(Path sandbox, Volume volume) throws IOException {
-        if (volume.hostPath().isEmpty()) {
-            throw new IllegalArgumentException("the volume at '%s' has no host path".formatted(volume.containerPath()));
-        }
-        var source = sandbox.resolve(volume.hostPath()).normalize();
-        if (!Path.of(volume.hostPath()).isAbsolute()) {
-            if (!source.startsWith(sandbox)) {
-                throw new IllegalArgumentException(
-                        "volume '%s' points outside the sandbox".formatted(volume.hostPath()));
-            }
-            Files.createDirectories(source);
-            return source;
-        }
-        return existing(source);
-    }
-
-    private static Path existing(Path source) {
-        if (!Files.exists(source)) {
-            throw new IllegalArgumentException(
-                    "volume '%s' does not exist on this host; create the directory first".formatted(source));
-        }
-        return source;
+        var source = HostVolumes.source(sandbox, volume);
+        return Path.of(volume.hostPath()).isAbsolute() ? HostVolumes.existing(source) : Files.createDirectories(source);
     }
 
     private static String target(String containerPath) {

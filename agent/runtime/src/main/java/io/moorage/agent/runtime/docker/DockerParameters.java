@@ -106,7 +106,7 @@ final class DockerParameters {
         put(labels, parameter);
     }
 
-    private static void put(SortedMap<String, String> map, Parameter parameter) {
+    static void put(SortedMap<String, String> map, Parameter parameter) {
         int equals = parameter.value().indexOf('=');
         if (equals < 1) {
             throw nonsense(parameter, "NAME=VALUE");
@@ -119,7 +119,7 @@ final class DockerParameters {
         tmpfs.put(colon < 0 ? value : value.substring(0, colon), colon < 0 ? "" : value.substring(colon + 1));
     }
 
-    private static Capability capability(String name) {
+    static Capability capability(String name) {
         try {
             return Capability.valueOf(name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""));
         } catch (IllegalArgumentException e) {

@@ -57,6 +57,7 @@ final class DockerStart {
     private Outcome start(ContainerConfig container, Isolation isolation, String name)
             throws EngineUnavailableException {
         try {
+            NamedNetworks.require(engine, container.networks());
             boolean fresh;
             try {
                 fresh = create(container, isolation);
@@ -82,6 +83,7 @@ final class DockerStart {
                 .createContainerCmd(container.task().container().orElseThrow().image());
         creation.describe(container, isolation, create);
         ShellTermination.install(create);
+        IsolatorOptions.wrap(engine, isolation.commandPrefix(), create);
         try {
             engine.call(docker -> create.exec());
             return true;
@@ -101,6 +103,7 @@ final class DockerStart {
     }
 
     private Outcome run(ContainerConfig container, String name) throws IOException, EngineUnavailableException {
+        NamedNetworks.connectOthers(engine, name, container.networks());
         var uid = ContainerUser.uid(engine, name);
         if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.NetworkSettings;
 import io.moorage.api.ExitStatus;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the engine says of one container. */
 sealed interface EngineState {
@@ -77,7 +78,9 @@ sealed interface EngineState {
 
     private static String ip(InspectContainerResponse container) {
         return Optional.ofNullable(container.getNetworkSettings()).map(NetworkSettings::getNetworks).stream()
-                .flatMap(networks -> networks.values().stream())
+                .flatMap(networks -> Stream.concat(
+                        Stream.ofNullable(networks.get(container.getHostConfig().getNetworkMode())),
+                        networks.values().stream()))
                 .map(ContainerNetwork::getIpAddress)
                 .filter(address -> address != null && !address.isEmpty())
                 .findFirst()

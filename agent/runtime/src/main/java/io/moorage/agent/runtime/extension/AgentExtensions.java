@@ -1,67 +1,218 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.agent.runtime.resource.HostInspection;
+import io.moorage.api.Resources;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The isolators and resource types that plugins have added to an agent. Thread-safe. */
+/**
+ * The isolators and resource types that plugins have added to an agent. Thread-safe. A change waits for the container
+ * calls in progress, so a new isolator's {@code recover} never overlaps a container call to the one it replaces.
+ */
 public final class AgentExtensions implements AutoCloseable {
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
+    private static final Logger LOG = LoggerFactory.getLogger(AgentExtensions.class);
+    private static final int PROBLEM_LENGTH_MAX = 1000;
 
-    private final Path directory;
-    private final Map<String, List<GuardedExtension>> plugins = new TreeMap<>();
+    private final Path dataDirectory;
+    private final Duration callTimeout;
+    private final Duration pollInterval;
+    private final ResourceInventory inventory = new ResourceInventory();
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private final Map<String, List<LoadedExtension>> plugins = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private volatile ActiveExtensions active = ActiveExtensions.of(List.of(), Optional.empty());
+
+    /** The containers that have not terminated; empty until the runtimes have recovered. */
+    private Optional<Supplier<List<ContainerConfig>>> known = Optional.empty();
 
     /** Creates an empty registry that keeps its state below the agent's data directory. */
     public AgentExtensions(Path dataDirectory) {
-        this.directory = dataDirectory.toAbsolutePath().resolve("extensions");
+        this(dataDirectory, Duration.ofSeconds(30), Duration.ofSeconds(1));
     }
 
-    /** Opens a plugin's extensions and closes its previous ones. After an exception the previous ones stay. Blocks. */
-    public synchronized void put(String pluginId, List<? extends AgentExtension> extensions) throws ExtensionException {
-        var guarded = extensions.stream()
-                .map(one -> new GuardedExtension(one, CALL_TIMEOUT))
-                .toList();
+    AgentExtensions(Path dataDirectory, Duration callTimeout, Duration pollInterval) {
+        this.dataDirectory = dataDirectory.toAbsolutePath();
+        this.callTimeout = callTimeout;
+        this.pollInterval = pollInterval;
+    }
+
+    /**
+     * Opens a plugin's extensions and closes its previous ones. After an exception the previous ones stay. A failed
+     * detection is only a {@link #problem}, because it is repeated. Blocks.
+     */
+    public void put(String pluginId, List<? extends AgentExtension> extensions) throws ExtensionException {
+        var opened = new ArrayList<LoadedExtension>();
         try {
-            var state = Files.createDirectories(directory.resolve("state").resolve(pluginId));
-            for (var one : guarded) {
-                one.open(new ExtensionContext(state.toString()));
+            var state = Files.createDirectories(directory().resolve("state").resolve(pluginId));
+            var host = HostInspection.read(dataDirectory);
+            for (var extension : extensions) {
+                opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
+                opened.getLast().open(new ExtensionContext(state.toString()), pollInterval);
             }
-        } catch (IOException | ExtensionException e) {
-            guarded.forEach(GuardedExtension::close);
-            throw new ExtensionException(String.valueOf(e.getMessage()), e);
+            activate(pluginId, opened);
+        } catch (IOException e) {
+            throw new ExtensionException("cannot create its state directory (%s)".formatted(e), e);
+        } catch (ExtensionException e) {
+            opened.forEach(one -> one.guarded().close());
+            throw e;
         }
-        remove(pluginId);
-        plugins.put(pluginId, guarded);
+    }
+
+    private void activate(String pluginId, List<LoadedExtension> opened) throws ExtensionException {
+        lock.writeLock().lock();
+        try {
+            rejectConflicts(pluginId, opened);
+            if (known.isPresent()) {
+                recoverIsolators(opened, known.get().get());
+            }
+            replace(pluginId, opened, Optional.empty());
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private void rejectConflicts(String pluginId, List<LoadedExtension> opened) throws ExtensionException {
+        var all = new TreeMap<>(plugins);
+        all.put(pluginId, opened);
+        for (var one : opened) {
+            for (var plugin : all.entrySet()) {
+                if (plugin.getValue().stream().anyMatch(other -> !other.equals(one) && other.conflictsWith(one))) {
+                    throw new ExtensionException(
+                            "plugin '%s' already provides %s".formatted(plugin.getKey(), one.guarded()));
+                }
+            }
+        }
     }
 
     /** Closes a plugin's extensions and clears its failure. Blocks. */
-    public synchronized void remove(String pluginId) {
-        failures.remove(pluginId);
-        Optional.ofNullable(plugins.remove(pluginId)).ifPresent(old -> old.forEach(GuardedExtension::close));
+    public void remove(String pluginId) {
+        replace(pluginId, List.of(), Optional.empty());
     }
 
-    /** Records that a configured plugin cannot be loaded. */
-    public synchronized void fail(String pluginId, String reason) {
-        remove(pluginId);
-        failures.put(pluginId, reason);
+    /** Records that a configured plugin cannot be loaded. No task starts until it is put or removed. Blocks. */
+    public void fail(String pluginId, String reason) {
+        replace(pluginId, List.of(), Optional.of(reason));
+    }
+
+    private void replace(String pluginId, List<LoadedExtension> next, Optional<String> failure) {
+        lock.writeLock().lock();
+        try {
+            var previous = plugins.getOrDefault(pluginId, List.of());
+            plugins.put(pluginId, next);
+            plugins.remove(pluginId, List.of());
+            failure.ifPresentOrElse(reason -> failures.put(pluginId, reason), () -> failures.remove(pluginId));
+            previous.forEach(LoadedExtension::stop);
+            next.forEach(LoadedExtension::start);
+            var withdrawn = resourceNames();
+            active = ActiveExtensions.of(
+                    plugins.values().stream().flatMap(List::stream).toList(),
+                    failures.entrySet().stream()
+                            .min(Map.Entry.comparingByKey())
+                            .map(entry -> "agent plugin '%s' is not running (%s). Fix or remove the plugin"
+                                    .formatted(entry.getKey(), entry.getValue())));
+            withdrawn.stream().filter(name -> !resourceNames().contains(name)).forEach(inventory::remove);
+            previous.forEach(one -> one.guarded().close());
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private List<String> resourceNames() {
+        return active.resourceTypes().stream().map(GuardedExtension::name).toList();
     }
 
     /** Returns why a plugin is unhealthy. Does not block. */
     public Optional<String> problem(String pluginId) {
-        return Optional.ofNullable(failures.get(pluginId));
+        var text = Stream.concat(
+                        Stream.ofNullable(failures.get(pluginId)),
+                        plugins.getOrDefault(pluginId, List.of()).stream().flatMap(LoadedExtension::problems))
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)));
+    }
+
+    /** Reports the agent's total resources before returning, and later each change. The listener must not block. */
+    public void subscribe(Resources configured, Consumer<Resources> listener) {
+        inventory.subscribe(configured, listener);
+    }
+
+    /** Recovers the isolators that were put before the agent knew its containers. */
+    void recover(Supplier<List<ContainerConfig>> containers) {
+        lock.writeLock().lock();
+        try {
+            known = Optional.of(containers);
+            new TreeMap<>(plugins).forEach((pluginId, extensions) -> {
+                try {
+                    recoverIsolators(extensions, containers.get());
+                } catch (ExtensionException e) {
+                    LOG.error("Cannot recover plugin '{}'. No task starts until it is fixed or removed.", pluginId, e);
+                    fail(pluginId, e.getMessage());
+                }
+            });
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private static void recoverIsolators(List<LoadedExtension> extensions, List<ContainerConfig> containers)
+            throws ExtensionException {
+        for (var one : extensions) {
+            if (one.isIsolator()) {
+                one.guarded().run("recover", () -> one.guarded().isolator().recover(containers));
+            }
+        }
+    }
+
+    /** Runs work during which no plugin changes. */
+    void use(Consumer<ActiveExtensions> work) {
+        lock.readLock().lock();
+        try {
+            work.accept(active);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    boolean needsPolling() {
+        return active.isolators().stream().anyMatch(one -> one.overrides("watch") || one.overrides("usage"));
+    }
+
+    Duration pollInterval() {
+        return pollInterval;
+    }
+
+    ResourceInventory inventory() {
+        return inventory;
+    }
+
+    Path directory() {
+        return dataDirectory.resolve("extensions");
     }
 
     @Override
-    public synchronized void close() {
-        List.copyOf(plugins.keySet()).forEach(this::remove);
+    public void close() {
+        inventory.subscribe(Resources.NONE, total -> {});
+        List.copyOf(plugins.keySet()).forEach(pluginId -> fail(pluginId, "the agent is stopping"));
     }
 }

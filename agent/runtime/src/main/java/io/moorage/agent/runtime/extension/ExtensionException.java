@@ -13,4 +13,9 @@ public final class ExtensionException extends Exception {
     ExtensionException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
 }

@@ -3,8 +3,11 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.resource.ResourceType;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,20 +17,25 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An extension whose methods run on its own threads, with a timeout. Thread-safe. */
 final class GuardedExtension {
     /** Bounds the threads that an extension can leak by ignoring interrupts. */
-    static final int THREADS_MAX = 32;
+    static final int THREADS_MAX = 64;
 
+    private static final Set<Class<?>> SPI = Set.of(AgentExtension.class, Isolator.class, ResourceType.class);
     private static final Logger LOG = LoggerFactory.getLogger(GuardedExtension.class);
 
     private final AgentExtension extension;
     private final Duration timeout;
     private final Semaphore permits = new Semaphore(THREADS_MAX, true);
     private final ExecutorService threads;
+    private volatile Set<String> overridden = Set.of();
+    private volatile boolean dropsPrivileges;
     private volatile String name;
 
     GuardedExtension(AgentExtension extension, Duration timeout) {
@@ -44,6 +52,30 @@ final class GuardedExtension {
     void open(ExtensionContext context) throws ExtensionException {
         run("open", () -> extension.open(context));
         name = call("name", extension::name);
+        overridden = call(
+                "open",
+                () -> Stream.of(extension.getClass().getMethods())
+                        .filter(method -> !SPI.contains(method.getDeclaringClass()))
+                        .map(Method::getName)
+                        .collect(Collectors.toSet()));
+        dropsPrivileges = extension instanceof Isolator isolator && call("dropsPrivileges", isolator::dropsPrivileges);
+    }
+
+    /** Returns whether the extension implements an SPI method. Skipping the others saves two thread switches each. */
+    boolean overrides(String method) {
+        return overridden.contains(method);
+    }
+
+    boolean dropsPrivileges() {
+        return dropsPrivileges;
+    }
+
+    Isolator isolator() {
+        return (Isolator) extension;
+    }
+
+    ResourceType resourceType() {
+        return (ResourceType) extension;
     }
 
     String name() {

@@ -2,27 +2,16 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.KeeperTask;
-import io.moorage.agent.keeper.KeeperTaskId;
 import io.moorage.agent.keeper.KeeperUnavailableException;
-import io.moorage.agent.keeper.LaunchToken;
 import io.moorage.agent.keeper.RefusalCode;
 import io.moorage.agent.keeper.StartRequest;
-import io.moorage.agent.runtime.HandedOver;
-import io.moorage.agent.runtime.HostUser;
-import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.isolation.Limits;
-import io.moorage.api.isolation.Preparation;
-import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,8 +22,6 @@ final class ContainerStart {
 
     /** A keeper that was killed is back after one try; one that cannot be started stays so. */
     private static final int TRIES_MAX = 3;
-
-    private static final Path NOWHERE = Path.of("/dev/null");
 
     private static final Duration UNDER_WAY_PAUSE = Duration.ofMillis(500);
 
@@ -48,55 +35,20 @@ final class ContainerStart {
     }
 
     private final KeeperLink link;
-    private final IsolatorChain isolators;
-    private final ProcessConfig config;
+    private final StartRequests requests;
 
-    ContainerStart(KeeperLink link, IsolatorChain isolators, ProcessConfig config) {
+    ContainerStart(KeeperLink link, StartRequests requests) {
         this.link = link;
-        this.isolators = isolators;
-        this.config = config;
+        this.requests = requests;
     }
 
     Outcome start(ContainerConfig container) {
-        Optional<HostUser> user;
-        try {
-            user = config.users().of(container.task());
-            new TaskSandbox(container, user).prepare();
-        } catch (IOException e) {
-            return failed(container.containerId(), String.valueOf(e.getMessage()));
-        }
-        if (!ProgramSearch.finds(container)) {
-            return failed(
-                    container.containerId(),
-                    "program '%s' not found in the sandbox or on PATH"
-                            .formatted(container.task().command().value()));
-        }
-        var limits = Limits.of(container.task())
-                .tightened(new Limits(Limits.NONE.cpuShares(), Limits.NONE.memBytes(), config.pidsMax()));
-        // What they put before the command still has the agent's rights: no variable of a user may reach it.
-        var isolated = user.isPresent() ? withoutEnvironment(container) : container;
-        return switch (isolators.prepare(isolated, limits)) {
-            case Isolation isolation -> start(container, isolation, user);
-            case Preparation.Refused refused -> new Outcome.Failed(refused.sentence());
-        };
-    }
-
-    private static ContainerConfig withoutEnvironment(ContainerConfig container) {
-        return new ContainerConfig(
-                container.containerId(),
-                container.frameworkId(),
-                container.task(),
-                container.sandbox(),
-                container.volumes(),
-                new TreeMap<>(),
-                container.token());
-    }
-
-    private Outcome start(ContainerConfig container, Isolation isolation, Optional<HostUser> user) {
         StartRequest request;
         try {
-            request = request(container, isolation, user);
-        } catch (IllegalArgumentException e) {
+            request = requests.prepare(container);
+        } catch (StartRequests.RejectedException e) {
+            return new Outcome.Failed(String.valueOf(e.getMessage()));
+        } catch (IOException | IllegalArgumentException e) {
             return failed(container.containerId(), String.valueOf(e.getMessage()));
         }
         for (int attempt = 1; ; attempt++) {
@@ -140,25 +92,6 @@ final class ContainerStart {
     private static boolean underWay(Answer<KeeperTask> answer) {
         return answer instanceof Answer.Refused<KeeperTask> refused
                 && refused.refusal().code() == RefusalCode.SPAWN_UNDER_WAY;
-    }
-
-    private static StartRequest request(ContainerConfig container, Isolation isolation, Optional<HostUser> user) {
-        var environment = new TreeMap<>(isolation.environment());
-        environment.putAll(container.environment());
-        environment.remove(LaunchToken.VARIABLE); // the keeper sets it
-        var command = argv(container.task().command());
-        var start = user.map(one -> one.running(command, environment)).orElse(new HandedOver(command, environment));
-        var argv = new ArrayList<>(isolation.execPrefix());
-        argv.addAll(start.argv());
-        var sandbox = Path.of(container.sandbox());
-        return new StartRequest(
-                new KeeperTaskId(container.containerId().value()),
-                new LaunchToken(container.token()),
-                argv,
-                start.environment(),
-                sandbox,
-                user.isPresent() ? NOWHERE : sandbox.resolve("stdout"), // a user opens its own
-                user.isPresent() ? NOWHERE : sandbox.resolve("stderr"));
     }
 
     /** The first argument of a program is its own name, which a process gets from its path here. */

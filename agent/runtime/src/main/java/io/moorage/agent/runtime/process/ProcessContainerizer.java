@@ -50,11 +50,17 @@ public final class ProcessContainerizer implements Containerizer {
     private final KeeperOrders orders;
     private final GracefulStops stops;
     private final StopMarkers stopMarkers;
+    private final WrapperErrors wrapperErrors;
     private final Map<ContainerId, Container> containers = new HashMap<>();
     private ContainerListener listener = event -> {};
 
     /** @param isolators in the order in which they are asked; cgroups last */
     public ProcessContainerizer(ProcessConfig config, List<Isolator> isolators) {
+        this(config, isolators, () -> "plugins");
+    }
+
+    /** Creates a runtime that also applies the result of {@code plugins.prepare}, inside the other isolators. */
+    public ProcessContainerizer(ProcessConfig config, List<Isolator> isolators, Isolator plugins) {
         this.isolators = new IsolatorChain(isolators);
         this.link = new KeeperLink(
                 config,
@@ -64,7 +70,9 @@ public final class ProcessContainerizer implements Containerizer {
         this.orders = new KeeperOrders(link);
         this.stops = new GracefulStops(this.isolators, orders);
         this.stopMarkers = new StopMarkers(config.keeperDirectory().resolve("stopping"));
-        this.containerStart = new ContainerStart(link, this.isolators, config);
+        this.wrapperErrors = new WrapperErrors(config.keeperDirectory().resolve("wrapper-errors"));
+        this.containerStart = new ContainerStart(
+                link, new StartRequests(new IsolatorChain(List.of(plugins)), this.isolators, config, wrapperErrors));
         this.ending = new ContainerEnding(link, this.isolators);
         this.starters = Executors.newFixedThreadPool(
                 config.startsMax(),
@@ -201,7 +209,8 @@ public final class ProcessContainerizer implements Containerizer {
     private void startFailed(Container container, String sentence) {
         endProcesses(container, FirstProcess.UNCERTAIN, () -> {
             isolators.cleanup(container.id());
-            turns.post(() -> failed(container, sentence));
+            var message = sentence + wrapperErrors.take(container.id());
+            turns.post(() -> failed(container, message));
         });
     }
 
@@ -286,11 +295,12 @@ public final class ProcessContainerizer implements Containerizer {
 
     /** A command that did its work in spite of a bound reached by one of its children has done it. */
     private ContainerEvent exited(ContainerId id, ExitStatus status) {
+        var message = Container.sentence(status) + wrapperErrors.take(id);
         return isolators
                 .limitation(id)
                 .filter(limitation -> !status.equals(new ExitStatus.Exited(0)))
                 .map(limitation -> new ContainerEvent.Exited(id, limitation.exit(), limitation.sentence()))
-                .orElseGet(() -> new ContainerEvent.Exited(id, Container.exit(status), Container.sentence(status)));
+                .orElseGet(() -> new ContainerEvent.Exited(id, Container.exit(status), message));
     }
 
     private void failed(Container container, String sentence) {

@@ -54,17 +54,24 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             }
             if (user.isPresent()) {
                 handOver(folder, user.get());
-                if (!user.get().perform(sandbox, link(sandbox.relativize(link), folder), LINKING_MAX)) {
-                    throw new IOException(
-                            "failed to link the volume at '%s' in the sandbox; check whether the path already exists"
-                                    .formatted(volume.containerPath()));
-                }
-            } else {
-                Files.createDirectories(link.getParent());
-                if (!Files.isSymbolicLink(link)) {
-                    Files.createSymbolicLink(link, folder);
-                }
             }
+            link(sandbox.relativize(link), folder);
+        }
+    }
+
+    /** Creates a link at a path relative to the sandbox. */
+    void link(Path relative, Path target) throws IOException {
+        var sandbox = Path.of(container.sandbox());
+        if (user.isEmpty()) {
+            var link = sandbox.resolve(relative);
+            Files.createDirectories(link.getParent());
+            if (!Files.isSymbolicLink(link)) {
+                Files.createSymbolicLink(link, target);
+            }
+        } else if (!user.get().perform(sandbox, linkCommand(relative, target), LINKING_MAX)) {
+            throw new IOException(
+                    "failed to link the volume at '%s' in the sandbox; check whether the path already exists"
+                            .formatted(relative));
         }
     }
 
@@ -76,7 +83,7 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
         }
     }
 
-    private static List<String> link(Path link, Path folder) {
+    private static List<String> linkCommand(Path link, Path folder) {
         return List.of("/bin/sh", "-c", LINK, "link", "./" + link, folder.toString());
     }
 }

@@ -1,0 +1,49 @@
+package io.moorage.agent.runtime;
+
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Mount;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The host volumes of a task, as mounts. */
+public final class HostVolumes {
+    private HostVolumes() {}
+
+    /**
+     * Resolves the volumes without reading the disk. A relative host path is in the sandbox, as in Mesos.
+     *
+     * @throws IllegalArgumentException with the cause, if a volume is invalid
+     */
+    public static List<Mount> of(ContainerConfig config) {
+        return config.task().container().stream()
+                .flatMap(info -> info.volumes().stream())
+                .map(volume -> new Mount(
+                        source(Path.of(config.sandbox()), volume).toString(),
+                        volume.containerPath(),
+                        volume.readOnly()))
+                .toList();
+    }
+
+    /** Returns the absolute host path of a volume. */
+    public static Path source(Path sandbox, ContainerInfo.Volume volume) {
+        if (volume.hostPath().isEmpty()) {
+            throw new IllegalArgumentException("the volume at '%s' has no host path".formatted(volume.containerPath()));
+        }
+        var source = sandbox.resolve(volume.hostPath()).normalize();
+        if (!Path.of(volume.hostPath()).isAbsolute() && !source.startsWith(sandbox)) {
+            throw new IllegalArgumentException("volume '%s' points outside the sandbox".formatted(volume.hostPath()));
+        }
+        return source;
+    }
+
+    /** Returns the path, or throws {@link IllegalArgumentException} if it does not exist. */
+    public static Path existing(Path source) {
+        if (!Files.exists(source)) {
+            throw new IllegalArgumentException(
+                    "volume '%s' does not exist on this host; create the directory first".formatted(source));
+        }
+        return source;
+    }
+}

@@ -1,0 +1,22 @@
+package io.moorage.agent.runtime.extension;
+
+import io.moorage.api.TaskLimits;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The facts about one container that must survive an agent restart.
+ *
+ * @param units the assigned unit IDs by resource name
+ * @param ip the address that an isolator reported, or empty
+ * @param watchers the isolators that prepared the container and may kill it; one that is installed later may not
+ * @param caps the limits that extensions lowered, which also apply when an executor grows
+ */
+record Checkpoint(Map<String, List<String>> units, String ip, List<String> watchers, TaskLimits caps) {
+    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE);
+
+    Checkpoint {
+        units = Map.copyOf(units);
+        watchers = List.copyOf(watchers);
+    }
+}

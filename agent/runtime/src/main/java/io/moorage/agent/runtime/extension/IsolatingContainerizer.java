@@ -1,0 +1,207 @@
+package io.moorage.agent.runtime.extension;
+
+import io.moorage.agent.runtime.Turns;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.containerizer.ContainerListener;
+import io.moorage.api.containerizer.Containerizer;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A runtime whose launches and events pass through the agent's extensions. Each container has its own queue of steps, so
+ * its events keep their order and a blocked extension call delays only that container. Signals bypass the queue.
+ */
+final class IsolatingContainerizer implements Containerizer {
+    private static final Logger LOG = LoggerFactory.getLogger(IsolatingContainerizer.class);
+    private static final int SIGKILL = 9;
+
+    private final Containerizer runtime;
+    private final PluginIsolation plugins;
+    private final AgentExtensions extensions;
+    private final Map<ContainerId, Steps> containers = new ConcurrentHashMap<>();
+
+    /** The containers that the runtime has not received yet, each with its pending signal or 0. Guarded by this. */
+    private final Map<ContainerId, Integer> preparing = new HashMap<>();
+
+    private final Turns poller = new Turns("isolator-polls");
+    private volatile ContainerListener listener = event -> {};
+    private volatile boolean closed;
+
+    IsolatingContainerizer(Containerizer runtime, PluginIsolation plugins, AgentExtensions extensions) {
+        this.runtime = runtime;
+        this.plugins = plugins;
+        this.extensions = extensions;
+    }
+
+    @Override
+    public String name() {
+        return runtime.name();
+    }
+
+    @Override
+    public boolean accepts(ContainerConfig config) {
+        return runtime.accepts(config);
+    }
+
+    @Override
+    public synchronized void recover(List<ContainerConfig> known, ContainerListener events) {
+        listener = events;
+        known.forEach(config -> track(config).container.recover());
+        plugins.runtimeRecovered();
+        runtime.recover(known, this::onEvent);
+        poller.post(this::poll);
+    }
+
+    private Steps track(ContainerConfig config) {
+        return containers.computeIfAbsent(config.containerId(), id -> new Steps(plugins.add(config)));
+    }
+
+    @Override
+    public synchronized void launch(ContainerConfig config) {
+        if (!containers.containsKey(config.containerId())) {
+            preparing.put(config.containerId(), 0);
+            track(config)
+                    .add((container, active) ->
+                            start(container, active).ifPresent(event -> report(container.terminated(active, event))));
+        }
+    }
+
+    /** Returns the terminal event of a container that does not reach the runtime. */
+    private Optional<ContainerEvent> start(IsolatedContainer container, ActiveExtensions active) {
+        var id = container.config().containerId();
+        try {
+            plugins.prepare(container, active);
+            return launchUnlessKilled(container.config());
+        } catch (ExtensionException | IOException | RuntimeException e) {
+            var cause = String.valueOf(e.getMessage());
+            var message =
+                    "Cannot start container '%s': %s%s".formatted(id.value(), cause, cause.endsWith(".") ? "" : ".");
+            LOG.warn("{}", message, e.getCause());
+            return Optional.of(new ContainerEvent.Failed(id, message));
+        }
+    }
+
+    private synchronized Optional<ContainerEvent> launchUnlessKilled(ContainerConfig config) {
+        int signal = Objects.requireNonNullElse(preparing.remove(config.containerId()), SIGKILL);
+        if (signal != 0 || closed) {
+            return Optional.of(new ContainerEvent.Exited(
+                    config.containerId(), new ExitStatus.Signalled(signal), "The task was killed before it started."));
+        }
+        runtime.launch(config);
+        return Optional.empty();
+    }
+
+    private void onEvent(ContainerEvent event) {
+        var steps = containers.get(event.containerId());
+        if (steps == null) {
+            report(event);
+            return;
+        }
+        steps.add((container, active) -> report(
+                switch (event) {
+                    case ContainerEvent.Progress progress -> progress;
+                    case ContainerEvent.Started started -> container.started(active, started);
+                    case ContainerEvent.Exited exited -> container.terminated(active, exited);
+                    case ContainerEvent.Failed failed -> container.terminated(active, failed);
+                }));
+    }
+
+    private void report(ContainerEvent event) {
+        if (!closed) {
+            listener.on(event);
+        }
+    }
+
+    private void poll() {
+        if (extensions.needsPolling()) {
+            containers.values().stream().filter(Steps::idle).forEach(steps -> steps.add(IsolatedContainer::poll));
+        }
+        poller.later(extensions.pollInterval(), this::poll);
+    }
+
+    @Override
+    public void grow(ContainerConfig config, Runnable done) {
+        var steps = containers.get(config.containerId());
+        if (steps == null) {
+            done.run();
+            return;
+        }
+        steps.add((container, active) -> {
+            var resized = container.resize(active, config);
+            synchronized (this) {
+                runtime.grow(resized, done);
+            }
+        });
+    }
+
+    @Override
+    public synchronized void signal(ContainerId containerId, int signal) {
+        if (preparing.replace(containerId, signal) == null && !closed) {
+            runtime.signal(containerId, signal);
+        }
+    }
+
+    @Override
+    public synchronized void remove(ContainerId containerId) {
+        var steps = containers.get(containerId);
+        if (steps != null && !steps.container.live()) {
+            containers.remove(containerId);
+            preparing.remove(containerId);
+            plugins.remove(containerId);
+        }
+        runtime.remove(containerId);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        poller.close();
+        runtime.close();
+    }
+
+    /** The queue of one container. */
+    private final class Steps {
+        private final IsolatedContainer container;
+        private CompletableFuture<?> last = plugins.recovered();
+
+        Steps(IsolatedContainer container) {
+            this.container = container;
+        }
+
+        synchronized boolean idle() {
+            return last.isDone();
+        }
+
+        synchronized void add(BiConsumer<IsolatedContainer, ActiveExtensions> step) {
+            last = last.thenRunAsync(() -> extensions.use(active -> run(step, active)), Thread::startVirtualThread);
+        }
+
+        private void run(BiConsumer<IsolatedContainer, ActiveExtensions> step, ActiveExtensions active) {
+            var id = container.config().containerId();
+            try {
+                if (!closed) {
+                    step.accept(container, active);
+                }
+                if (container.mustBeKilled()) {
+                    signal(id, SIGKILL);
+                }
+            } catch (RuntimeException e) {
+                LOG.error("Internal error in the isolation of container '{}'. This is a bug.", id.value(), e);
+            }
+        }
+    }
+}

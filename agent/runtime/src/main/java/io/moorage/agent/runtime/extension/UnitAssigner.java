@@ -1,0 +1,77 @@
+package io.moorage.agent.runtime.extension;
+
+import io.moorage.api.Value;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Validates a container's requests and assigns its units. Thread-safe; blocks. */
+final class UnitAssigner {
+    private final ResourceInventory inventory;
+    private final Map<String, ReentrantLock> choosing = new ConcurrentHashMap<>();
+
+    UnitAssigner(ResourceInventory inventory) {
+        this.inventory = inventory;
+    }
+
+    /** Returns the units by resource name. The caller releases them, also after an exception. */
+    Map<String, List<String>> assign(ContainerConfig config, List<GuardedExtension> types) throws ExtensionException {
+        var requests = config.task().resources().flattened().byName();
+        for (var name : requests.keySet()) {
+            var unavailable = inventory.unavailable(name);
+            if (unavailable.isPresent()) {
+                throw new ExtensionException(unavailable.get());
+            }
+        }
+        var assigned = new TreeMap<String, List<String>>();
+        for (var type : types) {
+            var requested = requests.get(type.name());
+            if (requested == null) {
+                continue;
+            }
+            var invalid = type.call("validate", () -> type.resourceType().validate(requested));
+            if (invalid.isPresent()) {
+                throw new ExtensionException("%s rejected the task: %s".formatted(type, invalid.get()));
+            }
+            if (inventory.hasUnits(type.name())) {
+                assigned.put(type.name(), choose(config, type, count(type.name(), requested)));
+            }
+        }
+        return assigned;
+    }
+
+    private static long count(String name, Value requested) throws ExtensionException {
+        if (requested instanceof Value.Scalar scalar && scalar.thousandths() % 1000 == 0) {
+            return scalar.thousandths() / 1000;
+        }
+        throw new ExtensionException("resource '%s' has whole units, but the task requests %s. Request a whole number"
+                .formatted(name, requested));
+    }
+
+    private List<String> choose(ContainerConfig config, GuardedExtension type, long count) throws ExtensionException {
+        var lock = choosing.computeIfAbsent(type.name(), name -> new ReentrantLock(true));
+        lock.lock();
+        try {
+            var free = inventory.free(type.name());
+            if (free.size() < count) {
+                throw new ExtensionException("the task requests %d of resource '%s', but only %d healthy units are free"
+                        .formatted(count, type.name(), free.size()));
+            }
+            var chosen =
+                    type.call("choose", () -> List.copyOf(type.resourceType().choose(free, (int) count, config)));
+            if (chosen.size() != count
+                    || free.stream().filter(Set.copyOf(chosen)::contains).count() != count) {
+                throw new ExtensionException(
+                        "%s chose %s, which are not %d different free units".formatted(type, chosen, count));
+            }
+            inventory.assign(config, type.name(), chosen);
+            return chosen;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.moorage.agent.runtime.process;
+
+import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Mount;
+import io.moorage.api.isolation.Preparation.Isolation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Validates the mounts of a process task and creates their targets in its sandbox, with the privileges of its user.
+ *
+ * @param agentDirectory the agent's data directory
+ */
+record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agentDirectory) {
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Privileged wrappers run after the mounts, so a task must not replace their programs or configuration. */
+    private static final Pattern SYSTEM =
+            Pattern.compile("/(bin|sbin|lib(32|64|x32)?|usr|etc|proc|sys|dev|run)(/.*)?", Pattern.DOTALL);
+
+    /**
+     * Returns the bind mounts, with absolute targets. A writable volume in the sandbox becomes a link instead, which
+     * needs no privileges, unless an exec prefix might hide the link's target.
+     */
+    List<Mount> prepare(Isolation isolation) throws IOException {
+        var mounts = new ArrayList<Mount>();
+        var targets = new ArrayList<Path>();
+        for (var volume : HostVolumes.of(container)) {
+            var source = source(Path.of(volume.hostPath()));
+            var target = target(volume);
+            validate(volume, target, targets);
+            targets.add(target);
+            if (target.startsWith(sandbox())
+                    && !volume.readOnly()
+                    && isolation.execPrefix().isEmpty()) {
+                link(source, target);
+            } else {
+                mounts.add(bind(volume));
+            }
+        }
+        for (var mount : isolation.mounts()) {
+            mounts.add(bind(mount));
+        }
+        for (var device : isolation.devices()) {
+            if (!device.hostPath().equals(device.containerPath())) {
+                mounts.add(bind(new Mount(device.hostPath(), device.containerPath(), false)));
+            }
+        }
+        return mounts;
+    }
+
+    private Path sandbox() throws IOException {
+        return Path.of(container.sandbox()).toRealPath();
+    }
+
+    private Path source(Path source) throws IOException {
+        if (source.startsWith(container.sandbox())) {
+            create(source, true);
+        }
+        HostVolumes.existing(source);
+        if (user.isPresent()) {
+            // A bind mount would bypass the permissions of the parent directories.
+            runAsUser("test -e \"$1\"", source, "access");
+        }
+        return source.toRealPath();
+    }
+
+    private Path target(Mount mount) throws IOException {
+        var path = Path.of(mount.containerPath());
+        if (path.isAbsolute()) {
+            if (!Files.exists(path)) {
+                throw new IOException(
+                        "mount point '%s' does not exist on this host. Create it, or use a path relative to the sandbox"
+                                .formatted(path));
+            }
+            return path.toRealPath();
+        }
+        var sandbox = sandbox();
+        var target = sandbox.resolve(path).normalize();
+        boolean inside = target.startsWith(sandbox) && !target.equals(sandbox);
+        for (var part = target; inside && part != null && !part.equals(sandbox); part = part.getParent()) {
+            inside = !Files.isSymbolicLink(part);
+        }
+        if (!inside) {
+            throw new IOException(
+                    "mount point '%s' is outside the sandbox, or in a link or another volume".formatted(path));
+        }
+        return target;
+    }
+
+    private void validate(Mount volume, Path target, List<Path> others) throws IOException {
+        if (others.stream().anyMatch(other -> other.startsWith(target) || target.startsWith(other))) {
+            throw new IOException("the volume at '%s' overlaps another volume".formatted(volume.containerPath()));
+        }
+        if (Path.of(volume.containerPath()).isAbsolute()
+                && (SYSTEM.matcher(target.toString()).matches()
+                        || sandbox().startsWith(target)
+                        || target.startsWith(agentDirectory.toRealPath()))) {
+            throw new IOException(
+                    "a task without an image cannot mount a volume at '%s', which belongs to the system or the agent"
+                            .formatted(volume.containerPath()));
+        }
+    }
+
+    private void link(Path source, Path target) throws IOException {
+        if (source.equals(target)) {
+            return;
+        }
+        if (Files.exists(target)) {
+            throw new IOException("cannot link a volume at '%s': the path already exists".formatted(target));
+        }
+        new TaskSandbox(container, user).link(sandbox().relativize(target), source);
+    }
+
+    private Mount bind(Mount mount) throws IOException {
+        var target = target(mount);
+        boolean directory = Files.isDirectory(Path.of(mount.hostPath()));
+        create(target, directory);
+        if (Files.isDirectory(target) != directory) {
+            throw new IOException("cannot mount '%s' at '%s': only one of them is a directory"
+                    .formatted(mount.hostPath(), mount.containerPath()));
+        }
+        return new Mount(mount.hostPath(), target.toString(), mount.readOnly());
+    }
+
+    private void create(Path path, boolean directory) throws IOException {
+        if (Files.exists(path)) {
+            return;
+        }
+        if (user.isPresent()) {
+            runAsUser(directory ? "mkdir -p \"$1\"" : "mkdir -p \"${1%/*}\" && : >>\"$1\"", path, "create");
+        } else if (directory) {
+            Files.createDirectories(path);
+        } else {
+            Files.createDirectories(path.getParent());
+            Files.createFile(path);
+        }
+    }
+
+    /** Paths in the sandbox are passed as relative ones, because the user may lack access to its parents. */
+    private void runAsUser(String script, Path path, String action) throws IOException {
+        var argument = path.startsWith(sandbox()) ? "./" + sandbox().relativize(path) : path.toString();
+        if (!user.orElseThrow()
+                .perform(sandbox(), List.of("/bin/sh", "-c", script, action, argument), COMMAND_TIMEOUT)) {
+            throw new IOException(
+                    "user '%s' cannot %s '%s'".formatted(user.orElseThrow().name(), action, path));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.moorage.agent.runtime.process;
+
+import io.moorage.agent.keeper.KeeperTaskId;
+import io.moorage.agent.keeper.LaunchToken;
+import io.moorage.agent.keeper.StartRequest;
+import io.moorage.agent.runtime.HandedOver;
+import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Preparation;
+import io.moorage.api.isolation.Preparation.Isolation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Prepares a process task and builds its command line. The parts run in this order: the built-in isolators' prefixes,
+ * mounts, the plugins' exec prefixes, the switch of user, command prefixes, and the command. Blocks; thread-safe.
+ */
+final class StartRequests {
+    private static final Path NOWHERE = Path.of("/dev/null");
+
+    /** An isolator's rejection, with a complete message. */
+    static final class RejectedException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        RejectedException(String message) {
+            super(message);
+        }
+    }
+
+    private final IsolatorChain plugins;
+    private final IsolatorChain builtIn;
+    private final ProcessConfig config;
+    private final WrapperErrors wrapperErrors;
+    private final MountNamespace mountNamespace = new MountNamespace();
+
+    StartRequests(IsolatorChain plugins, IsolatorChain builtIn, ProcessConfig config, WrapperErrors wrapperErrors) {
+        this.plugins = plugins;
+        this.builtIn = builtIn;
+        this.config = config;
+        this.wrapperErrors = wrapperErrors;
+    }
+
+    StartRequest prepare(ContainerConfig container) throws IOException, RejectedException {
+        var user = config.users().of(container.task());
+        new TaskSandbox(container, user).prepare();
+        var limits = Limits.of(container.task())
+                .tightened(new Limits(Limits.NONE.cpuShares(), Limits.NONE.memBytes(), config.pidsMax()));
+        var inner = accepted(plugins.prepare(container, limits));
+        requireNetworks(container, inner);
+        var mounts = new MountPoints(container, user, config.keeperDirectory().resolveSibling("")).prepare(inner);
+        if (mounts.isEmpty() && inner.commandPrefix().isEmpty() && !ProgramSearch.finds(container)) {
+            throw new IOException("program '%s' not found in the sandbox or on PATH"
+                    .formatted(container.task().command().value()));
+        }
+        inner = inner.plus(Isolation.execPrefix(mountNamespace.prefix(mounts), limits));
+        boolean wrapped = !inner.execPrefix().isEmpty();
+        // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
+        var visible = user.isPresent() || wrapped ? container.withEnvironment(new TreeMap<>()) : container;
+        return request(container, inner.plus(accepted(builtIn.prepare(visible, inner.limits()))), user, wrapped);
+    }
+
+    private static Isolation accepted(Preparation preparation) throws RejectedException {
+        return switch (preparation) {
+            case Isolation isolation -> isolation;
+            case Preparation.Refused refused -> throw new RejectedException(refused.sentence());
+        };
+    }
+
+    private static void requireNetworks(ContainerConfig container, Isolation isolation) throws IOException {
+        for (var network : container.networks()) {
+            if (!isolation.addresses().containsKey(network.name())) {
+                throw new IOException(
+                        "no isolator on this agent provides network '%s'. Install the cni plugin and define the network, or use a Docker image"
+                                .formatted(network.name()));
+            }
+        }
+    }
+
+    private StartRequest request(
+            ContainerConfig container, Isolation isolation, Optional<HostUser> user, boolean wrapped)
+            throws IOException {
+        var environment = new TreeMap<>(isolation.environment());
+        environment.putAll(container.environment());
+        environment.remove(LaunchToken.VARIABLE); // The keeper sets it.
+        if (!container.networks().isEmpty()) {
+            environment.put(
+                    "MESOS_CONTAINER_IP",
+                    isolation
+                            .addresses()
+                            .getOrDefault(container.networks().getFirst().name(), ""));
+        }
+        var command = new ArrayList<>(isolation.commandPrefix());
+        command.addAll(ContainerStart.argv(container.task().command()));
+        var start = user.map(one -> one.running(command, environment))
+                .orElseGet(
+                        () -> wrapped ? HandedOver.of("", command, environment) : new HandedOver(command, environment));
+        var argv = new ArrayList<>(isolation.execPrefix());
+        argv.addAll(start.argv());
+        var variables = new TreeMap<>(start.environment());
+        if (wrapped) {
+            variables.put("PATH", MountNamespace.PATH);
+        }
+        // Another user opens its own output files.
+        var sandbox = Path.of(container.sandbox());
+        var stderr = user.isEmpty()
+                ? sandbox.resolve("stderr")
+                : wrapped ? wrapperErrors.create(container.containerId()) : NOWHERE;
+        return new StartRequest(
+                new KeeperTaskId(container.containerId().value()),
+                new LaunchToken(container.token()),
+                argv,
+                variables,
+                sandbox,
+                user.isPresent() ? NOWHERE : sandbox.resolve("stdout"),
+                stderr);
+    }
+}
