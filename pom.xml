@@ -24,6 +24,11 @@
     <module>plugins/plugin-testkit</module>
     <module>plugins/example-scheduler</module>
     <module>plugins/bin-packing-allocator</module>
+    <module>plugins/agent-plugin-parent</module>
+    <module>plugins/licenses</module>
+    <module>plugins/gpu</module>
+    <module>plugins/cpuset</module>
+    <module>plugins/cni</module>
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>

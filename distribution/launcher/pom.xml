@@ -60,6 +60,34 @@
       <type>pom</type>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-licenses</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-gpu</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-cpuset</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-cni</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -180,6 +208,34 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/bin-packing-allocator/target</directory>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/licenses/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/gpu/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/cpuset/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/cni/target</directory>
+                  <targetPath>agent</targetPath>
                   <includes>
                     <include>*.zip</include>
                   </includes>
