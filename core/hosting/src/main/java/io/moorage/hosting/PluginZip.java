@@ -89,7 +89,7 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
         }
         if (!fits) {
             throw new PluginRefusedException(
-                    "The plugin requires version %s of the scheduler SPI, but this master has %s. Use a compatible version of the plugin, or upgrade Moorage."
+                    "The plugin requires version %s of the plugin SPI, but this host has %s. Use a compatible version of the plugin, or upgrade Moorage."
                             .formatted(requires, SPI_VERSION));
         }
     }

@@ -13,8 +13,14 @@ public final class Capabilities {
     /** The peer lists its capabilities. Without this one, an absent name may also be a feature that is older than the list. */
     public static final String ADVERTISED = "capabilities";
 
-    public static final SortedSet<String> MASTER =
-            sorted(Set.of(ADVERTISED, "agent-unregister", "executors", "health-checks", "networks", "task-groups"));
+    public static final SortedSet<String> MASTER = sorted(Set.of(
+            ADVERTISED,
+            "agent-unregister",
+            "executors",
+            "health-checks",
+            "plugin-settings",
+            "networks",
+            "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT =

@@ -216,7 +216,8 @@ public final class Master implements AutoCloseable {
                         config.allocator().get(),
                         data.plugins(),
                         config.plugins().bundled(),
-                        config.plugins().trusted()));
+                        config.plugins().trusted(),
+                        config.plugins().settings()));
     }
 
     private Master(
@@ -270,6 +271,7 @@ public final class Master implements AutoCloseable {
         plugins = new PluginHost(pluginConfig, loop, clock, responses, this::checkReady);
         hosts = new HostLinks(
                 vertx, plugins, HostLinks.Times.of(limits.callbackTimeout()), version(), data.pluginLogs());
+        plugins.amongMastersWith(capabilities::common);
         plugins.reachedBy(hosts);
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);

@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +32,7 @@ final class FakeHost implements AutoCloseable {
     private final WebSocket socket;
 
     private FakeHost(int port, SchedulerFactory factory) {
-        scheduler = new HostedScheduler(factory);
+        scheduler = new HostedScheduler(factory, Map.of());
         socket = RunningMaster.HTTP
                 .newWebSocketBuilder()
                 .buildAsync(URI.create("ws://127.0.0.1:%d%s".formatted(port, HostProtocol.PATH)), new Ear())

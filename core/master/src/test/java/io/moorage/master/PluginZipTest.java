@@ -101,7 +101,7 @@ class PluginZipTest {
                         () -> from(master, file).getString("state").equals("FAILED"));
             }
             assertThat(from(master, "a.zip").getString("reason"))
-                    .contains("0 instantiable extensions of SchedulerFactory");
+                    .contains("Cannot create extension", "InConstructor", "on purpose");
             assertThat(from(master, "b.zip").getString("reason")).contains("StackOverflowError: on purpose");
             assertThat(from(master, "c.zip").getString("reason")).contains("OutOfMemoryError: on purpose");
 

@@ -44,7 +44,8 @@ class SchedulerHostTest {
         private final Thread thread;
 
         Host(Path zip, Path unpackDir, int port) {
-            var settings = new PluginProcess.Settings(zip, unpackDir, "127.0.0.1:" + port, false, "", Set.of());
+            var settings =
+                    new PluginProcess.Settings(zip, unpackDir, "127.0.0.1:" + port, false, "", Set.of(), Map.of());
             thread = new Thread(() -> run(settings), "test-host");
             thread.start();
         }

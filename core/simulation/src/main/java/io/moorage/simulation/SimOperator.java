@@ -7,6 +7,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.engine.state.WantedPlugin.Standing;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -57,7 +58,8 @@ public final class SimOperator {
             zip = Optional.of("sha" + ++installs);
             removed = false;
             world.trace("operator: installs %s, %s", id.value(), zip.get());
-            master.submit(new Command.InstallPlugin(id, "1." + installs, zip.get()));
+            master.submit(new Command.InstallPlugin(
+                    id, "1." + installs, zip.get(), Map.of("install", String.valueOf(installs))));
             master.restartPlugin(id, Duration.ofMillis(10));
         }
     }

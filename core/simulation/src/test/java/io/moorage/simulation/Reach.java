@@ -85,6 +85,7 @@ final class Reach {
             "change FrameworkUpdated",
             "change FrameworkRemoved",
             "change PluginWanted",
+            "change PluginConfigured",
             "change PluginUnwanted",
             "change PluginForgotten",
             "change AgentDeactivated",

@@ -10,6 +10,7 @@ import io.moorage.hosting.process.PluginProcess;
 import io.moorage.hosting.process.SupervisedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -28,7 +29,8 @@ public final class HostedPlugin {
                 master.authority(),
                 trusted,
                 token,
-                master.secure() ? new Authorities(surroundings).known() : Set.of());
+                master.secure() ? new Authorities(surroundings).known() : Set.of(),
+                Map.of());
         try {
             var process =
                     PluginProcess.open(settings, say, () -> Runtime.getRuntime().halt(SupervisedProcess.STUCK));

@@ -16,11 +16,15 @@ import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
 import io.moorage.api.format.Compatible;
+import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A fact of the registry: it is seen outside only after a majority has it on disk. */
 public sealed interface DurableChange extends Change {
@@ -158,6 +162,15 @@ public sealed interface DurableChange extends Change {
     /** It runs in a process of its own from here on, or in the master's again. */
     @TypeName("PluginPlaced")
     record PluginPlaced(PluginId pluginId, boolean outOfProcess) implements DurableChange {}
+
+    /** Replaces the stored settings of a plugin. */
+    @TypeName("PluginConfigured")
+    @Requires("plugin-settings")
+    record PluginConfigured(PluginId pluginId, Map<String, String> settings) implements DurableChange {
+        public PluginConfigured {
+            settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+        }
+    }
 
     /** An operator's word on what the role is promised and may hold; it has none any more with {@link Quota#NONE}. */
     @TypeName("RoleQuotaSet")

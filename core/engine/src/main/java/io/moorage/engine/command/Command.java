@@ -127,7 +127,12 @@ public sealed interface Command {
     record EndFramework(Ticket ticket, FrameworkId frameworkId, Incarnation incarnation) implements Command {}
 
     /** An operator wants the zip with these bytes; it comes before the subscription of what was made of it. */
-    record InstallPlugin(PluginId pluginId, String version, String sha256) implements Command {}
+    record InstallPlugin(PluginId pluginId, String version, String sha256, Map<String, String> settings)
+            implements Command {
+        public InstallPlugin(PluginId pluginId, String version, String sha256) {
+            this(pluginId, version, sha256, Map.of());
+        }
+    }
 
     /**
      * An operator does not want a plugin any more.
@@ -140,7 +145,11 @@ public sealed interface Command {
     record ForgetPlugin(PluginId pluginId) implements Command {}
 
     /** An operator wants a plugin in a process of its own, or in the master's; it comes before the subscription of what runs there. */
-    record PlacePlugin(PluginId pluginId, boolean outOfProcess) implements Command {}
+    record PlacePlugin(PluginId pluginId, boolean outOfProcess, Map<String, String> settings) implements Command {
+        public PlacePlugin(PluginId pluginId, boolean outOfProcess) {
+            this(pluginId, outOfProcess, Map.of());
+        }
+    }
 
     /** An operator ends a framework and its tasks. */
     record TearDownFramework(Ticket ticket, FrameworkId frameworkId) implements Command {}

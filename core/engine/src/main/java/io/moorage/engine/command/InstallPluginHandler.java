@@ -8,12 +8,12 @@ import java.time.Instant;
 final class InstallPluginHandler implements Handler<InstallPlugin> {
     @Override
     public Result handle(View view, InstallPlugin command, Instant now) {
+        var draft = Plugins.configure(view, command.pluginId(), command.settings());
         var wanted = view.decided().plugin(command.pluginId()).wanted();
         if (wanted.filter(one -> one.pins(command.version(), command.sha256())).isPresent()) {
-            return Result.Outcome.NOTHING;
+            return draft.build();
         }
-        return new Result.Draft()
-                .change(new PluginWanted(command.pluginId(), command.version(), command.sha256()))
+        return draft.change(new PluginWanted(command.pluginId(), command.version(), command.sha256()))
                 .build();
     }
 }

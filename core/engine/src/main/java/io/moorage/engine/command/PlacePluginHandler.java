@@ -8,11 +8,11 @@ import java.time.Instant;
 final class PlacePluginHandler implements Handler<PlacePlugin> {
     @Override
     public Result handle(View view, PlacePlugin command, Instant now) {
+        var draft = Plugins.configure(view, command.pluginId(), command.settings());
         if (view.decided().plugin(command.pluginId()).outOfProcess() == command.outOfProcess()) {
-            return Result.Outcome.NOTHING;
+            return draft.build();
         }
-        return new Result.Draft()
-                .change(new PluginPlaced(command.pluginId(), command.outOfProcess()))
+        return draft.change(new PluginPlaced(command.pluginId(), command.outOfProcess()))
                 .build();
     }
 }

@@ -2,8 +2,10 @@ package io.moorage.engine.command;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.engine.change.DurableChange.PluginConfigured;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.WantedPlugin;
+import java.util.Map;
 import java.util.Optional;
 
 /** What handlers ask of plugins. */
@@ -17,6 +19,14 @@ final class Plugins {
                 .frameworkId()
                 .flatMap(id -> view.live().framework(id))
                 .filter(framework -> framework.incarnation().equals(Optional.of(incarnation)));
+    }
+
+    /** Starts a result that stores the plugin's settings if they differ from the stored ones. */
+    static Result.Draft configure(View view, PluginId pluginId, Map<String, String> settings) {
+        var draft = new Result.Draft();
+        return view.decided().plugin(pluginId).settings().equals(settings)
+                ? draft
+                : draft.change(new PluginConfigured(pluginId, settings));
     }
 
     /** Whether the plugin's zip is wanted; empty if no operator said anything of it. */

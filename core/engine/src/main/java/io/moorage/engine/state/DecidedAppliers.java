@@ -24,6 +24,7 @@ import io.moorage.engine.change.DurableChange.MaintenanceScheduled;
 import io.moorage.engine.change.DurableChange.NumbersGiven;
 import io.moorage.engine.change.DurableChange.OperationAcknowledged;
 import io.moorage.engine.change.DurableChange.OperationFinished;
+import io.moorage.engine.change.DurableChange.PluginConfigured;
 import io.moorage.engine.change.DurableChange.PluginEntriesChanged;
 import io.moorage.engine.change.DurableChange.PluginEntryDeleted;
 import io.moorage.engine.change.DurableChange.PluginEntryPut;
@@ -39,6 +40,7 @@ import io.moorage.engine.change.DurableChange.TokenIssued;
 import io.moorage.engine.change.DurableChange.TokenRevoked;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -105,6 +107,10 @@ public final class DecidedAppliers {
             case PluginPlaced placed ->
                 decided.with(
                         placed.pluginId(), decided.plugin(placed.pluginId()).placed(placed.outOfProcess()));
+            case PluginConfigured configured ->
+                decided.with(
+                        configured.pluginId(),
+                        decided.plugin(configured.pluginId()).configured(configured.settings()));
             case RoleQuotaSet set -> decided.with(decided.role(set.role()).with(set.quota()));
             case RoleWeightSet set -> decided.with(decided.role(set.role()).with(set.weight()));
             case MaintenanceScheduled scheduled ->
@@ -208,8 +214,8 @@ public final class DecidedAppliers {
             return decided;
         }
         var standing = change.replaced() ? WantedPlugin.Standing.REPLACED : WantedPlugin.Standing.REMOVED;
-        var unwanted = plugin.wanted(
-                plugin.wanted().map(wanted -> new WantedPlugin(wanted.version(), wanted.sha256(), standing)));
+        var unwanted = plugin.configured(Map.of())
+                .wanted(plugin.wanted().map(wanted -> new WantedPlugin(wanted.version(), wanted.sha256(), standing)));
         return decided.with(change.pluginId(), change.replaced() ? unwanted : unwanted.with(PluginEntries.EMPTY));
     }
 

@@ -41,7 +41,10 @@ public final class PageAppliers {
         agentPages(state).forEach(page -> add(pages, page));
         frameworkPages(state).forEach(page -> add(pages, page));
         decided.plugins().forEach((id, plugin) -> {
-            add(pages, new StatePage.Plugin(id, plugin.frameworkId(), plugin.wanted(), plugin.outOfProcess()));
+            add(
+                    pages,
+                    new StatePage.Plugin(
+                            id, plugin.frameworkId(), plugin.wanted(), plugin.outOfProcess(), plugin.settings()));
             int number = 0;
             for (var entries : plugin.entries().pages()) {
                 if (!entries.isEmpty()) {
@@ -314,7 +317,7 @@ public final class PageAppliers {
     /** Its entries come with pages of their own, before or after. */
     private static ClusterState withPlugin(ClusterState state, StatePage.Plugin page) {
         var entries = state.decided().plugin(page.id()).entries();
-        var plugin = new PluginState(page.frameworkId(), entries, page.wanted(), page.outOfProcess());
+        var plugin = new PluginState(page.frameworkId(), entries, page.wanted(), page.outOfProcess(), page.settings());
         return new ClusterState(state.decided().with(page.id(), plugin), state.live());
     }
 

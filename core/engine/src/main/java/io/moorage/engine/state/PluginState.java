@@ -1,6 +1,7 @@
 package io.moorage.engine.state;
 
 import io.moorage.api.FrameworkId;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,25 +10,34 @@ import java.util.Optional;
  * @param frameworkId its framework's, once it has subscribed
  * @param wanted what an operator said of it; absent for one that was only ever brought along
  * @param outOfProcess whether an operator wants it in a process of its own
+ * @param settings the values that an operator stored
  */
 public record PluginState(
-        Optional<FrameworkId> frameworkId, PluginEntries entries, Optional<WantedPlugin> wanted, boolean outOfProcess) {
+        Optional<FrameworkId> frameworkId,
+        PluginEntries entries,
+        Optional<WantedPlugin> wanted,
+        boolean outOfProcess,
+        Map<String, String> settings) {
     public static final PluginState EMPTY =
-            new PluginState(Optional.empty(), PluginEntries.EMPTY, Optional.empty(), false);
+            new PluginState(Optional.empty(), PluginEntries.EMPTY, Optional.empty(), false, Map.of());
 
     PluginState with(Optional<FrameworkId> framework) {
-        return new PluginState(framework, entries, wanted, outOfProcess);
+        return new PluginState(framework, entries, wanted, outOfProcess, settings);
     }
 
     PluginState with(PluginEntries changed) {
-        return new PluginState(frameworkId, changed, wanted, outOfProcess);
+        return new PluginState(frameworkId, changed, wanted, outOfProcess, settings);
     }
 
     PluginState wanted(Optional<WantedPlugin> changed) {
-        return new PluginState(frameworkId, entries, changed, outOfProcess);
+        return new PluginState(frameworkId, entries, changed, outOfProcess, settings);
+    }
+
+    PluginState configured(Map<String, String> changed) {
+        return new PluginState(frameworkId, entries, wanted, outOfProcess, changed);
     }
 
     PluginState placed(boolean outside) {
-        return new PluginState(frameworkId, entries, wanted, outside);
+        return new PluginState(frameworkId, entries, wanted, outside, settings);
     }
 }

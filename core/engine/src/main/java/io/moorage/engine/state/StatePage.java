@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A piece of the state as other masters get it: plain values, no field in two pages. {@link PageAppliers} takes a state apart
@@ -117,8 +118,17 @@ public sealed interface StatePage {
 
     /** What is decided of a plugin, but for what it has put. */
     @TypeName("Plugin")
-    record Plugin(PluginId id, Optional<FrameworkId> frameworkId, Optional<WantedPlugin> wanted, boolean outOfProcess)
+    record Plugin(
+            PluginId id,
+            Optional<FrameworkId> frameworkId,
+            Optional<WantedPlugin> wanted,
+            boolean outOfProcess,
+            Map<String, String> settings)
             implements StatePage {
+        public Plugin {
+            settings = settings == null ? Map.of() : Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+        }
+
         @Override
         public String name() {
             return "plugin/" + id.value();

@@ -25,6 +25,7 @@ import io.moorage.engine.change.DurableChange.MaintenanceScheduled;
 import io.moorage.engine.change.DurableChange.NumbersGiven;
 import io.moorage.engine.change.DurableChange.OperationAcknowledged;
 import io.moorage.engine.change.DurableChange.OperationFinished;
+import io.moorage.engine.change.DurableChange.PluginConfigured;
 import io.moorage.engine.change.DurableChange.PluginEntriesChanged;
 import io.moorage.engine.change.DurableChange.PluginEntryDeleted;
 import io.moorage.engine.change.DurableChange.PluginEntryPut;
@@ -144,6 +145,7 @@ final class Deadlines {
             case PluginUnwanted c -> {}
             case PluginForgotten c -> {}
             case PluginPlaced c -> {}
+            case PluginConfigured c -> {}
             case RoleQuotaSet c -> {}
             case RoleWeightSet c -> {}
             case MaintenanceScheduled c -> {}

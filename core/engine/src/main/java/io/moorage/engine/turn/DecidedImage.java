@@ -133,6 +133,9 @@ public final class DecidedImage implements CommittedImage {
                             pluginId, wanted.standing() == WantedPlugin.Standing.REPLACED));
                 }
             });
+            if (!plugin.settings().isEmpty()) {
+                changes.add(new DurableChange.PluginConfigured(pluginId, plugin.settings()));
+            }
             if (plugin.outOfProcess()) {
                 changes.add(new DurableChange.PluginPlaced(pluginId, true));
             }

@@ -45,6 +45,7 @@ import io.moorage.engine.change.DurableChange.MaintenanceScheduled;
 import io.moorage.engine.change.DurableChange.NumbersGiven;
 import io.moorage.engine.change.DurableChange.OperationAcknowledged;
 import io.moorage.engine.change.DurableChange.OperationFinished;
+import io.moorage.engine.change.DurableChange.PluginConfigured;
 import io.moorage.engine.change.DurableChange.PluginEntriesChanged;
 import io.moorage.engine.change.DurableChange.PluginEntryDeleted;
 import io.moorage.engine.change.DurableChange.PluginEntryPut;
@@ -116,7 +117,8 @@ final class RandomDecisions {
                                 ? Resources.NONE
                                 : Resources.of(1, random.nextInt(99), 0)
                                         .reserve(Reservation.dynamic(new Role("web"), Optional.empty())));
-            case 14 -> new PluginPlaced(plugin(), chance());
+            case 14 ->
+                chance() ? new PluginPlaced(plugin(), chance()) : new PluginConfigured(plugin(), Map.of("key", key()));
             case 16 -> new RoleQuotaSet(role(), chance() ? Quota.NONE : quota());
             case 17 -> new RoleWeightSet(role(), 1 + random.nextInt(3));
             case 27 ->

@@ -7,9 +7,11 @@ import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.hosting.PluginFailure;
+import io.moorage.hosting.SettingChanges;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 /** Does what the master's calls say with the scheduler of one link. Whatever the plugin throws becomes an answer. One thread's. */
 public final class HostedScheduler {
     private final SchedulerFactory factory;
+    private final Map<String, String> settings;
     private SortedMap<String, Blob> pages = new TreeMap<>();
     private @Nullable Scheduler scheduler;
 
-    public HostedScheduler(SchedulerFactory factory) {
+    public HostedScheduler(SchedulerFactory factory, Map<String, String> settings) {
+        this.settings = settings;
         this.factory = factory;
     }
 
@@ -37,7 +41,12 @@ public final class HostedScheduler {
         scheduler = null; // what the last one holds may be needed for the next
         try {
             state.putAll(said.state());
-            var start = new Start(said.incarnation(), state, said.now(), said.entropy(), said.config());
+            var start = new Start(
+                    said.incarnation(),
+                    state,
+                    said.now(),
+                    said.entropy(),
+                    SettingChanges.overlay(said.config(), settings));
             scheduler = Objects.requireNonNull(factory.create(start), "create() returned null");
             return new FromHost.Created(create.call());
         } catch (Throwable e) {

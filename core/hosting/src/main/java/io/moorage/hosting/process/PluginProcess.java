@@ -1,10 +1,11 @@
 package io.moorage.hosting.process;
 
 import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.hosting.ExtensionKind;
+import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
-import io.moorage.hosting.SoloPf4j;
-import io.moorage.hosting.ZipUnpacking;
+import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
@@ -15,6 +16,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -57,11 +59,19 @@ public final class PluginProcess implements AutoCloseable {
      * @param trusted whether the plugin may call what ends or leaves the process
      * @param secret what the master gave the process that it started itself; else empty
      * @param authorities fingerprints of those whose masters it takes; empty if they speak in clear text
+     * @param values the plugin's own settings
      */
     public record Settings(
-            Path zip, Path unpackDir, String master, boolean trusted, String secret, Set<String> authorities) {
+            Path zip,
+            Path unpackDir,
+            String master,
+            boolean trusted,
+            String secret,
+            Set<String> authorities,
+            Map<String, String> values) {
         public Settings {
             authorities = Set.copyOf(authorities);
+            values = Map.copyOf(values);
         }
 
         URI uri() {
@@ -102,10 +112,13 @@ public final class PluginProcess implements AutoCloseable {
     public static PluginProcess open(Settings settings, Consumer<String> say, Runnable onStuck)
             throws IOException, PluginRefusedException {
         var zip = PluginZip.read(settings.zip());
-        zip.checkRequires();
-        var found =
-                new SoloPf4j(ZipUnpacking.unpack(settings.zip(), settings.unpackDir())).load(id -> settings.trusted());
-        return new PluginProcess(zip, found.extension(), settings, say, onStuck);
+        var loaded = LoadedPlugin.load(
+                zip,
+                ExtensionKind.SCHEDULER,
+                settings.values(),
+                LoadedPlugin.Origin.of(false, settings.trusted()),
+                new UnpackedZips(settings.unpackDir()));
+        return new PluginProcess(zip, loaded.extensions(SchedulerFactory.class).getFirst(), settings, say, onStuck);
     }
 
     /** Serves until it is closed, which gives nothing, or refused for good, which gives the sentence. */
@@ -155,7 +168,7 @@ public final class PluginProcess implements AutoCloseable {
     }
 
     private Optional<ToHost.Refused> serve(MasterConnection connection) throws LinkLostException, InterruptedException {
-        var scheduler = new HostedScheduler(factory);
+        var scheduler = new HostedScheduler(factory, settings.values());
         while (true) {
             switch (connection.next()) {
                 case ToHost.Welcome welcome -> {

@@ -1,11 +1,13 @@
 package io.moorage.hosting.process;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.hosting.PluginFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -22,12 +24,18 @@ public final class SupervisedProcess {
 
     private SupervisedProcess() {}
 
+    /** Returns the two lines that the master writes to standard input. Arguments would be visible to other users. */
+    public static String input(String secret, Map<String, String> settings) {
+        return secret + "\n" + new ObjectMapper().valueToTree(settings) + "\n";
+    }
+
     /** Called with the zip, where zips are unpacked, the master as {@code HOST:PORT}, {@code trusted} or {@code untrusted}, and the
      * fingerprint of the master's authority, empty if it speaks in clear text. */
     public static void main(String[] args) throws IOException {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         var secret = in.readLine();
-        if (secret == null || args.length != 5) {
+        var values = in.readLine();
+        if (secret == null || values == null || args.length != 5) {
             System.out.println(
                     "This process is meant to be started by a master. To host a plugin manually, run 'moor plugin host'.");
             System.exit(REFUSED);
@@ -35,7 +43,13 @@ public final class SupervisedProcess {
         }
         var authority = args[4].isEmpty() ? Set.<String>of() : Set.of(args[4]);
         var settings = new PluginProcess.Settings(
-                Path.of(args[0]), Path.of(args[1]), args[2], args[3].equals("trusted"), secret, authority);
+                Path.of(args[0]),
+                Path.of(args[1]),
+                args[2],
+                args[3].equals("trusted"),
+                secret,
+                authority,
+                new ObjectMapper().readerForMapOf(String.class).readValue(values));
         new Thread(() -> endWith(in), "parent-watch").start();
         System.exit(run(settings));
     }
@@ -60,7 +74,7 @@ public final class SupervisedProcess {
     private static void endWith(BufferedReader in) {
         try {
             while (in.readLine() != null) {
-                // the master says nothing after the secret
+                // the master says nothing after the settings
             }
         } catch (IOException e) {
             // as good as its end

@@ -30,20 +30,22 @@ import org.junit.jupiter.api.Test;
 class HostedSchedulerTest {
     private final List<Start> starts = new ArrayList<>();
     private Function<Delivery, Batch> answer = delivery -> Batch.NOTHING;
-    private final HostedScheduler hosted = new HostedScheduler(new SchedulerFactory() {
-        @Override
-        public SchedulerDescription describe() {
-            return new SchedulerDescription(
-                    new FrameworkInfo("x", "", List.of(Role.DEFAULT), Duration.ofHours(1), Set.of(), "", ""),
-                    List.of());
-        }
+    private final HostedScheduler hosted = new HostedScheduler(
+            new SchedulerFactory() {
+                @Override
+                public SchedulerDescription describe() {
+                    return new SchedulerDescription(
+                            new FrameworkInfo("x", "", List.of(Role.DEFAULT), Duration.ofHours(1), Set.of(), "", ""),
+                            List.of());
+                }
 
-        @Override
-        public Scheduler create(Start start) {
-            starts.add(start);
-            return delivery -> answer.apply(delivery);
-        }
-    });
+                @Override
+                public Scheduler create(Start start) {
+                    starts.add(start);
+                    return delivery -> answer.apply(delivery);
+                }
+            },
+            Map.of());
 
     private static ToHost.Create create(long call, String... keys) {
         var incarnation = new Incarnation(new Epoch(new ClusterId("c"), 1), call);

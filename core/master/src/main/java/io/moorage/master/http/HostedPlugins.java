@@ -1,6 +1,7 @@
 package io.moorage.master.http;
 
 import io.moorage.api.PluginId;
+import io.moorage.hosting.SettingChanges;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
@@ -12,6 +13,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class HostedPlugins {
     private static final Logger LOG = LoggerFactory.getLogger(HostedPlugins.class);
     private static final String OUT_OF_PROCESS = "out_of_process";
+    private static final String SETTINGS = "settings";
 
     private final Vertx vertx;
     private final MasterLoop loop;
@@ -97,9 +101,9 @@ final class HostedPlugins {
     }
 
     private void install(RoutingContext context) {
-        JsonBody.read(vertx, context, Set.of("file", "sha256"), body -> {
+        JsonBody.read(vertx, context, Set.of("file", "sha256", SETTINGS), body -> {
             if (body.getValue("file") instanceof String file && body.getValue("sha256") instanceof String sha256) {
-                answer(context, plugins.install(file, sha256));
+                answer(context, plugins.install(file, sha256, changes(body)));
             } else {
                 Answers.refuse(
                         context,
@@ -115,16 +119,37 @@ final class HostedPlugins {
 
     private void restart(RoutingContext context) {
         var id = new PluginId(context.pathParam("id"));
-        JsonBody.read(vertx, context, Set.of(OUT_OF_PROCESS), body -> {
+        JsonBody.read(vertx, context, Set.of(OUT_OF_PROCESS, SETTINGS), body -> {
             if (!(body.getValue(OUT_OF_PROCESS, false) instanceof Boolean outOfProcess)) {
                 Answers.refuse(context, 400, "'out_of_process' must be true or false.");
             } else {
                 answer(
                         context,
                         plugins.restart(
-                                id, Optional.of(outOfProcess).filter(said -> body.containsKey(OUT_OF_PROCESS))));
+                                id,
+                                Optional.of(outOfProcess).filter(said -> body.containsKey(OUT_OF_PROCESS)),
+                                changes(body)));
             }
         });
+    }
+
+    /** Reads the settings as a JSON merge patch: null deletes a stored value. */
+    private static SettingChanges changes(JsonObject body) {
+        if (!(body.getValue(SETTINGS, new JsonObject()) instanceof JsonObject settings)) {
+            throw new IllegalArgumentException("'settings' must be an object.");
+        }
+        var set = new HashMap<String, String>();
+        var unset = new HashSet<String>();
+        for (var key : settings.fieldNames()) {
+            switch (settings.getValue(key)) {
+                case null -> unset.add(key);
+                case String text -> set.put(key, text);
+                default ->
+                    throw new IllegalArgumentException(
+                            "Setting '%s' must be a string, or null to delete it.".formatted(key));
+            }
+        }
+        return new SettingChanges(set, unset);
     }
 
     private void answer(RoutingContext context, CompletableFuture<PluginStatus> asked) {

@@ -13,9 +13,11 @@ import io.moorage.engine.effect.Effect.PlanJudged;
 import io.moorage.engine.explain.AllocatorReasons;
 import io.moorage.engine.explain.Explanation;
 import io.moorage.engine.offer.Allocators.Outside;
+import io.moorage.hosting.ExtensionKind;
+import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginFailure;
 import io.moorage.hosting.PluginRefusedException;
-import io.moorage.hosting.SoloPf4j;
+import io.moorage.hosting.UnpackedZips;
 import io.moorage.master.loop.MasterLoop;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,15 +159,12 @@ public final class AllocatorHost implements AutoCloseable {
     // ---- on its thread
 
     private void run() {
-        SoloPf4j pf4j = null;
-        Path folder = null;
+        LoadedPlugin loaded = null;
         try {
-            zip.zip().checkRequires();
-            folder = unpacked.take(zip.zip());
-            pf4j = new SoloPf4j(folder);
-            var opening = pf4j;
-            var allocator = guard.call(() -> opening.load(id -> zip.trusted(), SnapshotAllocator.class))
-                    .extension();
+            var origin = LoadedPlugin.Origin.of(zip.bundled(), zip.trusted());
+            loaded = guard.call(
+                    () -> LoadedPlugin.load(zip.zip(), ExtensionKind.ALLOCATOR, zip.settings(), origin, unpacked));
+            var allocator = loaded.extensions(SnapshotAllocator.class).getFirst();
             thread.setContextClassLoader(allocator.getClass().getClassLoader());
             become(PluginState.RUNNING, "");
             LOG.info("Allocator '{}' is active.", name());
@@ -187,7 +186,7 @@ public final class AllocatorHost implements AutoCloseable {
             become(PluginState.FAILED, "failed to load: " + PluginFailure.sentence(e));
             LOG.warn("Cannot load allocator '{}'; using the built-in allocator.", name(), PluginFailure.of(e));
         } finally {
-            release(pf4j, folder);
+            release(loaded);
         }
     }
 
@@ -231,15 +230,12 @@ public final class AllocatorHost implements AutoCloseable {
         return plan;
     }
 
-    private void release(@Nullable SoloPf4j pf4j, @Nullable Path folder) {
+    private void release(@Nullable LoadedPlugin loaded) {
         Thread.interrupted(); // closing has done its work
         thread.setContextClassLoader(null);
         try {
-            if (pf4j != null) {
-                pf4j.close();
-            }
-            if (folder != null) {
-                unpacked.giveBack(folder, zip.bundled());
+            if (loaded != null) {
+                loaded.close();
             }
         } catch (Throwable e) {
             LOG.warn("Cannot unload allocator '{}'.", name(), PluginFailure.of(e));

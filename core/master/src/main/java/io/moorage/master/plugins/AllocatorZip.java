@@ -1,11 +1,14 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
+import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginZip;
 import java.io.IOException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -14,19 +17,24 @@ import java.util.TreeSet;
  *
  * @param trusted whether it may call what ends or leaves the process
  */
-public record AllocatorZip(PluginZip zip, boolean bundled, boolean trusted) {
+public record AllocatorZip(PluginZip zip, boolean bundled, boolean trusted, Map<String, String> settings) {
     /**
      * Looks for it in the operator's folder, then among what is brought along.
      *
      * @throws IOException with a sentence, if there is none of that name, or with another SHA-256
      */
-    public static AllocatorZip find(ChosenAllocator chosen, Path plugins, List<Path> bundledDirs, Set<PluginId> trusted)
+    public static AllocatorZip find(
+            ChosenAllocator chosen,
+            Path plugins,
+            List<Path> bundledDirs,
+            Set<PluginId> trusted,
+            Map<PluginId, Map<String, String>> settings)
             throws IOException {
         var id = chosen.id();
         var names = new TreeSet<String>(Set.of("drf"));
         var folders = new ArrayList<PluginFolder>();
-        folders.add(new PluginFolder(plugins, false));
-        bundledDirs.forEach(dir -> folders.add(new PluginFolder(dir, true)));
+        folders.add(new PluginFolder(plugins, LinkOption.NOFOLLOW_LINKS));
+        bundledDirs.forEach(dir -> folders.add(new PluginFolder(dir, LinkOption.NOFOLLOW_LINKS)));
         for (var folder : folders) {
             folder.look(false);
             for (var zip : folder.allocators()) {
@@ -34,7 +42,8 @@ public record AllocatorZip(PluginZip zip, boolean bundled, boolean trusted) {
                 if (zip.id().equals(id)) {
                     checkPin(chosen, zip);
                     boolean isBundled = bundledDirs.contains(folder.path());
-                    return new AllocatorZip(zip, isBundled, isBundled || trusted.contains(id));
+                    return new AllocatorZip(
+                            zip, isBundled, isBundled || trusted.contains(id), settings.getOrDefault(id, Map.of()));
                 }
             }
         }

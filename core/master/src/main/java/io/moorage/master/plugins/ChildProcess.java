@@ -39,7 +39,7 @@ final class ChildProcess {
 
     private final String name;
     private final List<String> arguments;
-    private final String secret;
+    private final String input;
     private final Path logFile;
     private @Nullable Process process;
     private boolean started;
@@ -50,10 +50,10 @@ final class ChildProcess {
     private String ended = "";
 
     /** @param arguments of {@link SupervisedProcess} */
-    ChildProcess(String name, List<String> arguments, String secret, Path logFile) {
+    ChildProcess(String name, List<String> arguments, String input, Path logFile) {
         this.name = name;
         this.arguments = List.copyOf(arguments);
-        this.secret = secret;
+        this.input = input;
         this.logFile = logFile;
     }
 
@@ -112,7 +112,7 @@ final class ChildProcess {
         var child = builder.start();
         process = child;
         var in = child.getOutputStream();
-        in.write((secret + "\n").getBytes(StandardCharsets.UTF_8));
+        in.write(input.getBytes(StandardCharsets.UTF_8));
         in.flush();
         LOG.info("Plugin '{}' is running in process {}.", name, child.pid());
         return child;

@@ -3,11 +3,14 @@ package io.moorage.master.plugins;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.UnpackedZips;
+import io.moorage.hosting.process.SupervisedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,17 +27,25 @@ final class ChildSource implements PluginSource {
     private final boolean bundled;
     private final boolean trusted;
     private final HostLinks links;
+    private final Map<String, String> settings;
     private final HostPlace place;
     private @Nullable ChildProcess process;
     private @Nullable Path folder;
     private boolean closed;
 
-    ChildSource(PluginZip zip, UnpackedZips unpacked, boolean bundled, boolean trusted, HostLinks links) {
+    ChildSource(
+            PluginZip zip,
+            UnpackedZips unpacked,
+            boolean bundled,
+            boolean trusted,
+            HostLinks links,
+            Map<String, String> settings) {
         this.zip = zip;
         this.unpacked = unpacked;
         this.bundled = bundled;
         this.trusted = trusted;
         this.links = links;
+        this.settings = settings;
         var secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         this.place = links.expect(zip.id(), HexFormat.of().formatHex(secret), zip.sha256());
@@ -67,6 +78,11 @@ final class ChildSource implements PluginSource {
     @Override
     public String sha256() {
         return zip.sha256();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return settings;
     }
 
     @Override
@@ -116,7 +132,7 @@ final class ChildSource implements PluginSource {
                             links.address(),
                             bundled || trusted ? "trusted" : "untrusted",
                             links.authority()),
-                    place.secret(),
+                    SupervisedProcess.input(place.secret(), settings),
                     links.logDir().resolve(id().value() + ".log"));
             process = child;
             child.start();

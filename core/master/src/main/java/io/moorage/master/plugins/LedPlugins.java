@@ -7,6 +7,7 @@ import io.moorage.api.PluginId;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.PluginEntries;
 import io.moorage.engine.state.WantedPlugin;
+import io.moorage.hosting.SettingChanges;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ final class LedPlugins {
     static final Epoch NO_EPOCH = new Epoch(new ClusterId("none"), 0);
 
     private final MasterLoop loop;
+    private final Map<PluginId, Map<String, String>> configured;
     private volatile Leading leading = new Leading(NO_EPOCH, Decided.EMPTY);
     private volatile Decided seen = Decided.EMPTY;
     private volatile Map<PluginId, WantedPlugin> settled = Map.of();
@@ -27,8 +29,9 @@ final class LedPlugins {
     /** A leadership and its last known state. */
     private record Leading(Epoch epoch, Decided decided) {}
 
-    LedPlugins(MasterLoop loop) {
+    LedPlugins(MasterLoop loop, Map<PluginId, Map<String, String>> configured) {
         this.loop = loop;
+        this.configured = configured;
     }
 
     void began(Epoch epoch, Decided decided) {
@@ -84,13 +87,22 @@ final class LedPlugins {
         return decided().plugin(id).outOfProcess();
     }
 
-    /** Whether that source is where its plugin is to run. */
+    /** The settings that operators stored in the registry. */
+    Map<String, String> storedSettings(PluginId id) {
+        return decided().plugin(id).settings();
+    }
+
+    /** The stored settings after the given changes, over those of this master's configuration. */
+    Map<String, String> settings(PluginId id, SettingChanges changes) {
+        return SettingChanges.overlay(configured.getOrDefault(id, Map.of()), changes.applyTo(storedSettings(id)));
+    }
+
+    /** Whether the source runs in the process, and with the settings, that the registry specifies. */
     boolean isPlaced(PluginSource source) {
-        return switch (source) {
-            case ZipSource zip -> !outOfProcess(zip.id());
-            case ChildSource child -> outOfProcess(child.id());
-            default -> true;
-        };
+        boolean fromZip = source instanceof ZipSource || source instanceof ChildSource;
+        return !fromZip
+                || (source instanceof ChildSource == outOfProcess(source.id())
+                        && source.settings().equals(settings(source.id(), SettingChanges.NONE)));
     }
 
     /** What is released of what operators want. */

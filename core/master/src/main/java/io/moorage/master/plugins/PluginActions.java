@@ -5,9 +5,11 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.SettingChanges;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,19 +33,20 @@ final class PluginActions {
     }
 
     /** Lets the zip of that name in the operator's folder run, in place of what runs under its id. */
-    CompletableFuture<PluginStatus> install(String name, String sha256) {
+    CompletableFuture<PluginStatus> install(String name, String sha256, SettingChanges changes) {
         return ask(answer -> {
             var zip = zips.named(name, sha256);
             var id = zip.id();
             checkFree(id);
             var before = host.led().wanted(id);
             var hosted = host.plugin(id);
-            var pin = Optional.<Command>of(new Command.InstallPlugin(id, zip.version(), zip.sha256()));
-            var source = zips.source(zip, false);
+            var stored = settingsToStore(id, changes);
+            var pin = Optional.<Command>of(new Command.InstallPlugin(id, zip.version(), zip.sha256(), stored));
+            var source = zips.source(zip, false, host.led().outOfProcess(id), changes);
             claim(id, answer);
             wanted.forgetFailure(id);
-            boolean isThere =
-                    hosted.filter(plugin -> plugin.hearsAs(zip.sha256())).isPresent();
+            boolean isThere = isStored(id, stored)
+                    && hosted.filter(plugin -> plugin.hearsAs(zip.sha256())).isPresent();
             var running = isThere
                     ? CompletableFuture.<Void>completedFuture(null)
                     : hosted.map(plugin -> plugin.replace(source, pin)).orElseGet(() -> host.install(source, pin));
@@ -51,7 +54,7 @@ final class PluginActions {
                 if (error != null && hosted.isEmpty()) {
                     host.drop(id);
                 }
-                finish(answer, id, error, "install '%s'".formatted(name), () -> isPinned(zip));
+                finish(answer, id, error, "install '%s'".formatted(name), () -> isPinned(zip) && isStored(id, stored));
             }));
             answer.thenRun(() -> wanted.run(() -> zips.delete(
                     id,
@@ -59,6 +62,22 @@ final class PluginActions {
                                     .isPresent()
                             && !other.sha256().equals(zip.sha256()))));
         });
+    }
+
+    private Map<String, String> settingsToStore(PluginId id, SettingChanges changes) throws PluginActionException {
+        var settings = changes.applyTo(host.led().storedSettings(id));
+        // Checked first, because the plugin would otherwise start with settings that cannot be committed.
+        if (!isStored(id, settings) && !host.allMastersSupport("plugin-settings")) {
+            throw new PluginActionException(
+                    RefusalCode.CALLER_STALE,
+                    "Cannot change the settings of plugin '%s': not every master has advertised the capability 'plugin-settings'. Upgrade or start the other masters."
+                            .formatted(id.value()));
+        }
+        return settings;
+    }
+
+    private boolean isStored(PluginId id, Map<String, String> settings) {
+        return host.led().storedSettings(id).equals(settings);
     }
 
     private boolean isPinned(PluginZip zip) {
@@ -107,7 +126,7 @@ final class PluginActions {
     }
 
     /** Opens a plugin's code anew and lets it take over from committed state. */
-    CompletableFuture<PluginStatus> restart(PluginId id, Optional<Boolean> outOfProcess) {
+    CompletableFuture<PluginStatus> restart(PluginId id, Optional<Boolean> outOfProcess, SettingChanges changes) {
         return ask(answer -> {
             checkFree(id);
             var hosted = host.plugin(id).orElse(null);
@@ -119,15 +138,17 @@ final class PluginActions {
                 throw why.isEmpty() ? unknown(id) : new PluginActionException(RefusalCode.CALLER_STALE, why.get());
             }
             boolean outside = outOfProcess.orElse(host.led().outOfProcess(id));
-            var source = zips.again(hosted.source(), outside);
+            var stored = settingsToStore(id, changes);
+            var source = zips.again(hosted.source(), outside, changes);
             claim(id, answer);
-            hosted.replace(source, Optional.of(new Command.PlacePlugin(id, outside)))
+            hosted.replace(source, Optional.of(new Command.PlacePlugin(id, outside, stored)))
                     .whenComplete((done, error) -> wanted.run(() -> finish(
                             answer,
                             id,
                             error,
                             "restart plugin '%s'".formatted(id.value()),
                             () -> host.led().outOfProcess(id) == outside
+                                    && isStored(id, stored)
                                     && host.plugin(id)
                                             .filter(HostedPlugin::hears)
                                             .isPresent())));

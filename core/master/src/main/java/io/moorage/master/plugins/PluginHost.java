@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.state.Decided;
+import io.moorage.hosting.SettingChanges;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.workload.TurnScheduler;
@@ -19,7 +20,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +60,7 @@ public final class PluginHost implements AutoCloseable {
     private volatile @Nullable HostLinks hosts;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
     private volatile Supplier<Map<String, String>> address = Map::of;
+    private volatile Supplier<Set<String>> commonCapabilities = Set::of;
 
     /** @param onChange called from any thread when a plugin's state changed */
     public PluginHost(
@@ -69,7 +70,7 @@ public final class PluginHost implements AutoCloseable {
         this.clock = clock;
         this.watcher = watcher;
         this.onChange = onChange;
-        led = new LedPlugins(loop);
+        led = new LedPlugins(loop, config.settings());
         var zips = new PluginZips(this, config);
         wanted = new WantedPlugins(this, zips);
         actions = new PluginActions(this, zips, wanted);
@@ -310,8 +311,8 @@ public final class PluginHost implements AutoCloseable {
      *
      * @return fails with a {@link PluginActionException}
      */
-    public CompletableFuture<PluginStatus> install(String file, String sha256) {
-        return actions.install(file, sha256);
+    public CompletableFuture<PluginStatus> install(String file, String sha256, SettingChanges changes) {
+        return actions.install(file, sha256, changes);
     }
 
     /** Ends an operator's plugin and its framework; a bundled one of its id goes on instead, with the framework. */
@@ -324,8 +325,9 @@ public final class PluginHost implements AutoCloseable {
      *
      * @param outOfProcess where it runs from then on; empty for where it runs now
      */
-    public CompletableFuture<PluginStatus> restart(PluginId id, Optional<Boolean> outOfProcess) {
-        return actions.restart(id, outOfProcess);
+    public CompletableFuture<PluginStatus> restart(
+            PluginId id, Optional<Boolean> outOfProcess, SettingChanges changes) {
+        return actions.restart(id, outOfProcess, changes);
     }
 
     // ---- for the plugins
@@ -370,11 +372,18 @@ public final class PluginHost implements AutoCloseable {
         address = () -> Map.of("hostname", hostname, "leader", "%s:%d".formatted(hostname, port.getAsInt()));
     }
 
+    /** Sets the source of the capabilities that every master has. Call it before {@link #load}. */
+    public void amongMastersWith(Supplier<Set<String>> capabilities) {
+        commonCapabilities = capabilities;
+    }
+
+    boolean allMastersSupport(String capability) {
+        return commonCapabilities.get().contains(capability);
+    }
+
     /** What its operator set, and besides what Marathon and Chronos call the leader and its host. */
-    Map<String, String> settings(PluginId id) {
-        var settings = new HashMap<>(address.get());
-        settings.putAll(config.settings().getOrDefault(id, Map.of()));
-        return settings;
+    Map<String, String> settings(PluginSource source) {
+        return SettingChanges.overlay(address.get(), source.settings());
     }
 
     Duration callbackTimeout() {

@@ -28,9 +28,6 @@ public record PluginHostConfig(
 
     private static final Duration OFFERS_KEPT_MAX = Duration.ofSeconds(1);
 
-    /** Zips looked at in one folder. */
-    static final int ZIPS_MAX = 64;
-
     /**
      * Events that may wait for one plugin however long. Whoever has more, and deals with less than half of them within the callback
      * timeout, does not keep up: it is stopped and made anew from committed state. A burst on a busy machine may be more for a while.

@@ -130,7 +130,7 @@ final class PluginRunner {
                     new TreeMap<>(begin.entries()),
                     host.clock().instant(),
                     host.entropy(),
-                    host.settings(source.id()));
+                    host.settings(source));
             scheduler = Objects.requireNonNull(guard.call(() -> factory.create(start)), "create() returned null");
         } catch (Throwable e) {
             scheduler = null;

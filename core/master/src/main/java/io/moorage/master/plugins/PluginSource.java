@@ -2,6 +2,7 @@ package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.SchedulerFactory;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -32,6 +33,11 @@ interface PluginSource {
      * @throws AwaitedException if it is not there yet: it is opened again later
      */
     Opened open(Consumer<String> lost) throws Exception;
+
+    /** The settings that this master passes to the plugin. */
+    default Map<String, String> settings() {
+        return Map.of();
+    }
 
     /** Where its code runs: {@code master}, or a process of its own. */
     default String place() {

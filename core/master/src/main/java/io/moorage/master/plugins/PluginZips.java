@@ -2,8 +2,11 @@ package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
 import io.moorage.engine.effect.RefusalCode;
+import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.SettingChanges;
+import io.moorage.hosting.UnpackedZips;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -33,9 +36,9 @@ final class PluginZips implements AutoCloseable {
         this.host = host;
         this.unpacked = new UnpackedZips(config.unpackDir());
         this.trusted = config.trusted();
-        this.operators = new PluginFolder(config.pluginsDir(), false);
+        this.operators = new PluginFolder(config.pluginsDir(), LinkOption.NOFOLLOW_LINKS);
         this.brought = config.bundledDirs().stream()
-                .map(dir -> new PluginFolder(dir, true))
+                .map(dir -> new PluginFolder(dir, LinkOption.NOFOLLOW_LINKS))
                 .toList();
     }
 
@@ -70,14 +73,20 @@ final class PluginZips implements AutoCloseable {
 
     List<PluginStatus> unreadable() {
         var rows = new ArrayList<PluginStatus>();
-        brought.forEach(folder -> rows.addAll(folder.unreadable()));
-        rows.addAll(operators.unreadable());
+        brought.forEach(folder -> rows.addAll(unreadable(folder, true)));
+        rows.addAll(unreadable(operators, false));
         return rows;
+    }
+
+    private static List<PluginStatus> unreadable(PluginFolder folder, boolean isBundled) {
+        return folder.unreadable().entrySet().stream()
+                .map(file -> PluginStatus.unreadable(file.getKey(), isBundled, file.getValue()))
+                .toList();
     }
 
     /** Deletes the operator's file of that name if it is a zip that cannot be read; tells how it was listed. */
     Optional<PluginStatus> deleteUnreadable(String name) throws IOException {
-        var row = operators.unreadable().stream()
+        var row = unreadable(operators, false).stream()
                 .filter(status -> Path.of(status.source()).endsWith(name))
                 .findFirst();
         if (row.isPresent()) {
@@ -89,17 +98,19 @@ final class PluginZips implements AutoCloseable {
 
     /** The zip as it runs where the registry wants it. */
     PluginSource source(PluginZip zip, boolean isBundled) {
-        return source(zip, isBundled, host.led().outOfProcess(zip.id()));
+        return source(zip, isBundled, host.led().outOfProcess(zip.id()), SettingChanges.NONE);
     }
 
-    private PluginSource source(PluginZip zip, boolean isBundled, boolean outOfProcess) {
+    PluginSource source(PluginZip zip, boolean isBundled, boolean outOfProcess, SettingChanges changes) {
+        var settings = host.led().settings(zip.id(), changes);
         return outOfProcess
-                ? new ChildSource(zip, unpacked, isBundled, trusted.contains(zip.id()), host.hosts())
-                : new ZipSource(zip, unpacked, isBundled, trusted);
+                ? new ChildSource(zip, unpacked, isBundled, trusted.contains(zip.id()), host.hosts(), settings)
+                : new ZipSource(zip, unpacked, isBundled, trusted, settings);
     }
 
     /** The same zip once more, in the master or out of it. */
-    PluginSource again(PluginSource zipped, boolean outOfProcess) throws PluginActionException, IOException {
+    PluginSource again(PluginSource zipped, boolean outOfProcess, SettingChanges changes)
+            throws PluginActionException, IOException {
         var file = switch (zipped) {
             case ZipSource source -> source.zip().file();
             case ChildSource source -> source.zip().file();
@@ -117,7 +128,7 @@ final class PluginZips implements AutoCloseable {
                         "Cannot restart plugin '%s': '%s' has SHA-256 %s, but the installed version has %s. To use the new zip, run: moor plugin install %s."
                                 .formatted(zip.id().value(), zip.file(), zip.sha256(), zipped.sha256(), zip.file()));
             }
-            return source(zip, zipped.bundled(), outOfProcess);
+            return source(zip, zipped.bundled(), outOfProcess, changes);
         } catch (PluginRefusedException e) {
             throw new PluginActionException(RefusalCode.CALLER_STALE, String.valueOf(e.getMessage()));
         }

@@ -4,6 +4,7 @@ import io.moorage.api.PluginId;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.SettingChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -275,12 +276,13 @@ final class WantedPlugins implements AutoCloseable {
             return;
         }
         try {
-            plugin.replace(zips.again(source, host.led().outOfProcess(id)), Optional.empty())
+            plugin.replace(zips.again(source, host.led().outOfProcess(id), SettingChanges.NONE), Optional.empty())
                     .whenComplete((done, error) -> run(() -> {
                         release(id);
+                        plugin.remark(error == null ? "" : String.valueOf(error.getMessage()));
                         if (error != null) {
                             LOG.warn(
-                                    "Cannot move plugin '{}' to its configured process: {}",
+                                    "Cannot apply the stored location and settings of plugin '{}': {}",
                                     id.value(),
                                     error.getMessage());
                         }

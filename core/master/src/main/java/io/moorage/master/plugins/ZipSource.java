@@ -1,8 +1,12 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.hosting.ExtensionKind;
+import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginZip;
-import io.moorage.hosting.SoloPf4j;
+import io.moorage.hosting.UnpackedZips;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -11,7 +15,9 @@ import java.util.function.Consumer;
  *
  * @param trusted plugins that may call what ends or leaves the process; bundled ones always may
  */
-record ZipSource(PluginZip zip, UnpackedZips unpacked, boolean bundled, Set<PluginId> trusted) implements PluginSource {
+record ZipSource(
+        PluginZip zip, UnpackedZips unpacked, boolean bundled, Set<PluginId> trusted, Map<String, String> settings)
+        implements PluginSource {
     @Override
     public PluginId id() {
         return zip.id();
@@ -34,22 +40,9 @@ record ZipSource(PluginZip zip, UnpackedZips unpacked, boolean bundled, Set<Plug
 
     @Override
     public Opened open(Consumer<String> lost) throws Exception {
-        zip.checkRequires();
-        var folder = unpacked.take(zip);
-        var pf4j = new SoloPf4j(folder);
-        AutoCloseable release = () -> {
-            try {
-                pf4j.close();
-            } finally {
-                unpacked.giveBack(folder, bundled);
-            }
-        };
-        try {
-            var found = pf4j.load(id -> bundled || trusted.contains(id));
-            return new Opened(found.version(), found.extension(), release);
-        } catch (Throwable e) {
-            release.close();
-            throw e;
-        }
+        var origin = LoadedPlugin.Origin.of(bundled, trusted.contains(id()));
+        var loaded = LoadedPlugin.load(zip, ExtensionKind.SCHEDULER, settings, origin, unpacked);
+        return new Opened(
+                zip.version(), loaded.extensions(SchedulerFactory.class).getFirst(), loaded);
     }
 }

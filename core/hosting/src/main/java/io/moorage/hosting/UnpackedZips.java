@@ -1,28 +1,25 @@
-package io.moorage.master.plugins;
+package io.moorage.hosting;
 
-import io.moorage.hosting.PluginRefusedException;
-import io.moorage.hosting.PluginZip;
-import io.moorage.hosting.ZipUnpacking;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The unpacked content of zips, by hash; several may use the same. What nobody uses any more is deleted, but what is bundled is kept. */
-final class UnpackedZips {
+public final class UnpackedZips {
     private final Path folder;
     private final Map<Path, Integer> users = new HashMap<>();
     private boolean closing;
 
-    UnpackedZips(Path folder) {
+    public UnpackedZips(Path folder) {
         this.folder = folder;
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
-    synchronized Path take(PluginZip zip) throws IOException, PluginRefusedException {
+    public synchronized Path take(PluginZip zip) throws IOException, PluginRefusedException {
         var path = ZipUnpacking.unpack(zip.file(), folder);
         if (!path.getFileName().toString().equals(zip.sha256())) {
             throw new PluginRefusedException("The zip '%s' has changed since it was read.".formatted(zip.file()));
@@ -31,7 +28,7 @@ final class UnpackedZips {
         return path;
     }
 
-    synchronized void giveBack(Path path, boolean keep) throws IOException {
+    public synchronized void giveBack(Path path, boolean keep) throws IOException {
         if (users.merge(path, -1, Integer::sum) > 0) {
             return;
         }
@@ -42,7 +39,7 @@ final class UnpackedZips {
     }
 
     /** From now on all is left for the next start. */
-    synchronized void close() {
+    public synchronized void close() {
         closing = true;
     }
 }

@@ -1,0 +1,53 @@
+package io.moorage.hosting;
+
+import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.resource.ResourceType;
+import io.moorage.api.scheduler.SchedulerFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Set;
+
+/** The groups of extension points that are loaded together. */
+public enum ExtensionKind {
+    SCHEDULER,
+    ALLOCATOR,
+    /** Isolators and resource types. */
+    AGENT;
+
+    /** Returns the kinds that a zip holds, at least one, without running any of its code. */
+    public static Set<ExtensionKind> in(PluginZip zip) throws IOException, PluginRefusedException {
+        var scratch = Files.createTempDirectory("moor-plugin-");
+        try (var pf4j = new SoloPf4j(ZipUnpacking.unpack(zip.file(), scratch))) {
+            return pf4j.index().kinds();
+        } finally {
+            ZipUnpacking.delete(scratch);
+        }
+    }
+
+    boolean includes(Class<?> type) {
+        return switch (this) {
+            case SCHEDULER -> SchedulerFactory.class.isAssignableFrom(type);
+            case ALLOCATOR -> SnapshotAllocator.class.isAssignableFrom(type);
+            case AGENT -> Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
+        };
+    }
+
+    String extensionPoints() {
+        return switch (this) {
+            case SCHEDULER -> "SchedulerFactory";
+            case ALLOCATOR -> "SnapshotAllocator";
+            case AGENT -> "Isolator or ResourceType";
+        };
+    }
+
+    /** Tells an operator where a zip of this kind belongs. */
+    String advice() {
+        return switch (this) {
+            case SCHEDULER -> "It holds a scheduler: run 'moor plugin install FILE' on the master's host.";
+            case ALLOCATOR ->
+                "It holds an allocator: set plugin.kind=allocator in plugin.properties, and start the master with --allocator ID.";
+            case AGENT -> "It holds an isolator or resource type: run 'moor plugin install FILE' on each agent's host.";
+        };
+    }
+}
