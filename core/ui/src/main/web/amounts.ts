@@ -10,10 +10,11 @@ function portCount(ranges: string): number {
   return count;
 }
 
-/** Of ports, how many. */
+/** The amount of a scalar, or the number of elements in ranges or a set. */
 export function amount(values: Values | undefined, name: string): number {
   const value = values?.[name];
-  return typeof value === 'string' ? portCount(value) : (value ?? 0);
+  if (typeof value !== 'string') return typeof value === 'number' ? value : 0;
+  return value.startsWith('{') ? value.split(',').length : portCount(value);
 }
 
 const number = new Intl.NumberFormat('en', { maximumFractionDigits: 2 });

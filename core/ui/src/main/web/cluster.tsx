@@ -14,6 +14,14 @@ const RESOURCES = [
   ['ports', 'Ports'],
 ] as const;
 
+/** The names of the other resources that any agent has, such as those of plugins. */
+const customNames = (agents: Agent[]): string[] =>
+  [...new Set(agents.flatMap((agent) => Object.keys(agent.resources ?? {})))]
+    .filter((name) => RESOURCES.every(([builtIn]) => builtIn !== name))
+    .sort();
+
+const resourcesOf = (agents: Agent[]) => [...RESOURCES, ...customNames(agents).map((name) => [name, name] as const)];
+
 const sum = (agents: Agent[], of: (agent: Agent) => Values | undefined, name: string): number =>
   agents.reduce((total, agent) => total + amount(of(agent), name), 0);
 
@@ -97,7 +105,7 @@ export function ClusterPage({ view }: { view: View }) {
         <a href="#/tasks">{count(tasks, 'task')}</a>
       </p>
       <div class="cards">
-        {RESOURCES.map(([name, title]) => (
+        {resourcesOf(agents).map(([name, title]) => (
           <Gauge
             key={name}
             name={name}
@@ -164,10 +172,11 @@ function runtimes(agent: Agent) {
 export function AgentsPage({ view }: { view: View }) {
   const now = useNow();
   const agents = view.state?.agents ?? [];
+  const resources = resourcesOf(agents);
   return (
     <>
       <h1>Agents</h1>
-      <Table title="Agents" head={['Host', 'State', 'Address', 'CPUs', 'Memory', 'Disk', 'Ports', 'Tasks', 'Runtimes', 'Attributes', 'Since']}>
+      <Table title="Agents" head={['Host', 'State', 'Address', ...resources.map(([, title]) => title), 'Tasks', 'Runtimes', 'Attributes', 'Since']}>
         {agents.map((agent) => (
           <tr key={agent.id}>
             <th scope="row">
@@ -176,7 +185,7 @@ export function AgentsPage({ view }: { view: View }) {
             </th>
             <td>{agentWord(agent)}</td>
             <td>{agent.ip ? `${agent.ip}:${agent.port}` : ''}</td>
-            {RESOURCES.map(([name]) => (
+            {resources.map(([name]) => (
               <td key={name} class="number">
                 {usage(agent, name)}
               </td>
@@ -207,10 +216,11 @@ function unanswered(framework: Framework, now: number): string {
 
 export function FrameworksPage({ view }: { view: View }) {
   const now = useNow();
+  const custom = customNames(view.state?.agents ?? []);
   return (
     <>
       <h1>Frameworks</h1>
-      <Table title="Frameworks" head={['Name', 'State', 'Roles', 'Tasks', 'Offers', 'Outstanding', 'CPUs', 'Memory', 'Dominant share']}>
+      <Table title="Frameworks" head={['Name', 'State', 'Roles', 'Tasks', 'Offers', 'Outstanding', 'CPUs', 'Memory', ...custom, 'Dominant share']}>
         {(view.state?.frameworks ?? []).map((framework) => (
           <tr key={framework.id}>
             <th scope="row">
@@ -237,6 +247,11 @@ export function FrameworksPage({ view }: { view: View }) {
             <td class="number">{unanswered(framework, now)}</td>
             <td class="number">{usage(framework, 'cpus')}</td>
             <td class="number">{usage(framework, 'mem')}</td>
+            {custom.map((name) => (
+              <td key={name} class="number">
+                {usage(framework, name)}
+              </td>
+            ))}
             <td class="number">{(100 * framework.share).toFixed(1)} %</td>
           </tr>
         ))}

@@ -38,6 +38,10 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     public static final String DISK = "disk";
     public static final String GPUS = "gpus";
     public static final String PORTS = "ports";
+
+    /** The resources that every agent detects itself. Plugins define the others. */
+    public static final Set<String> BUILT_IN = Set.of(CPUS, MEM, DISK, PORTS);
+
     public static final Resources NONE = new Resources(new TreeMap<>());
 
     public Resources {

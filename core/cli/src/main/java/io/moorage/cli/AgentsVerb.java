@@ -7,6 +7,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.service.Agents;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -38,8 +39,26 @@ final class AgentsVerb extends AskingVerb {
                     AgentRuntimes.available(agent));
         }
         say((Object) table);
+        printCustomResources(agents);
         AgentRuntimes.warnings(agents).forEach(warning -> say("Warning: " + warning));
         return ExitCode.OK;
+    }
+
+    private void printCustomResources(List<JsonNode> agents) {
+        var table = new Table("RESOURCE", "AGENT", "ALLOCATED", "TOTAL");
+        for (JsonNode agent : agents) {
+            for (JsonNode resource : agent.path("customResources")) {
+                table.row(
+                        resource.path("name").asText(),
+                        agent.path("id").asText(),
+                        Words.number(resource.path("used").asDouble()),
+                        Words.number(resource.path("total").asDouble()));
+            }
+        }
+        if (!table.isEmpty()) {
+            say("");
+            say((Object) table);
+        }
     }
 
     private String maintained(JsonNode agent) {

@@ -2,6 +2,7 @@ package io.moorage.wire;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.NamedNetwork;
 import java.util.List;
 
 /** Containers as Mesos' {@code ContainerInfo} and {@code ContainerStatus}. */
@@ -33,34 +34,48 @@ public final class ContainerMessages {
 
     /** All with an image are Docker's. */
     public static Message write(ContainerInfo container) {
-        return builder("ContainerInfo")
-                .set("type", "DOCKER")
+        var message = builder("ContainerInfo")
+                .set("type", container.hasImage() ? "DOCKER" : "MESOS")
                 .set(
                         "volumes",
                         container.volumes().stream()
                                 .map(ContainerMessages::write)
                                 .toList())
                 .set(
-                        "docker",
-                        builder("ContainerInfo.DockerInfo")
-                                .set("image", container.image())
-                                .set("network", container.network().name())
-                                .set(
-                                        "port_mappings",
-                                        container.portMappings().stream()
-                                                .map(ContainerMessages::write)
-                                                .toList())
-                                .set("privileged", container.privileged())
-                                .set(
-                                        "parameters",
-                                        container.parameters().stream()
-                                                .map(parameter -> builder("Parameter")
-                                                        .set("key", parameter.key())
-                                                        .set("value", parameter.value())
-                                                        .build())
-                                                .toList())
-                                .set("force_pull_image", container.forcePullImage())
-                                .build())
+                        "network_infos",
+                        container.networks().stream()
+                                .map(network -> network(container, network))
+                                .toList());
+        return container.hasImage() ? message.set("docker", docker(container)).build() : message.build();
+    }
+
+    private static Message network(ContainerInfo container, NamedNetwork network) {
+        boolean publishes =
+                !container.hasImage() && network.equals(container.networks().getFirst());
+        return builder("NetworkInfo")
+                .set("name", network.name())
+                .set("labels", LabelMessages.write(network.labels()))
+                .set("port_mappings", publishes ? portMappings(container, "NetworkInfo.PortMapping") : List.of())
+                .build();
+    }
+
+    private static Message docker(ContainerInfo container) {
+        return builder("ContainerInfo.DockerInfo")
+                .set("image", container.image())
+                .set(
+                        "network",
+                        container.networks().isEmpty() ? container.network().name() : "USER")
+                .set("port_mappings", portMappings(container, "ContainerInfo.DockerInfo.PortMapping"))
+                .set("privileged", container.privileged())
+                .set(
+                        "parameters",
+                        container.parameters().stream()
+                                .map(parameter -> builder("Parameter")
+                                        .set("key", parameter.key())
+                                        .set("value", parameter.value())
+                                        .build())
+                                .toList())
+                .set("force_pull_image", container.forcePullImage())
                 .build();
     }
 
@@ -72,12 +87,14 @@ public final class ContainerMessages {
                 .build();
     }
 
-    private static Message write(ContainerInfo.PortMapping mapping) {
-        return builder("ContainerInfo.DockerInfo.PortMapping")
-                .set("host_port", (long) mapping.hostPort())
-                .set("container_port", (long) mapping.containerPort())
-                .set("protocol", mapping.protocol())
-                .build();
+    private static List<Message> portMappings(ContainerInfo container, String type) {
+        return container.portMappings().stream()
+                .map(mapping -> builder(type)
+                        .set("host_port", (long) mapping.hostPort())
+                        .set("container_port", (long) mapping.containerPort())
+                        .set("protocol", mapping.protocol())
+                        .build())
+                .toList();
     }
 
     private static Message.Builder builder(String name) {

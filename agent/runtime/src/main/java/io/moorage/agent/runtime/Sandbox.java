@@ -2,7 +2,9 @@ package io.moorage.agent.runtime;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
@@ -31,6 +33,21 @@ public final class Sandbox {
             if (owner.isPresent()) {
                 owner.get().own(sandbox);
             }
+        }
+    }
+
+    /** Creates the output files of a container that never started, with the cause in stderr. Existing output stays. */
+    public static void recordFailure(Path sandbox, String message) throws IOException {
+        create(sandbox);
+        replaceEmpty(sandbox.resolve("stdout"), "");
+        replaceEmpty(sandbox.resolve("stderr"), message + "\n");
+    }
+
+    /** Never opens an existing file, which may be a link from a fetched archive. */
+    private static void replaceEmpty(Path file, String text) throws IOException {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) == 0) {
+            Files.deleteIfExists(file);
+            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         }
     }
 }

@@ -3,6 +3,8 @@ package io.moorage.api.containerizer;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Experimental;
+import io.moorage.api.StatusReason;
+import java.util.Optional;
 
 /**
  * A container lifecycle event. A container produces either at most one {@link Started} followed by exactly one
@@ -33,8 +35,14 @@ public sealed interface ContainerEvent {
      * The container has terminated.
      *
      * @param message a human-readable description; may be empty
+     * @param reason present if isolation caused the termination; the task then fails with this reason and the message
      */
-    record Exited(ContainerId containerId, ExitStatus exit, String message) implements ContainerEvent {}
+    record Exited(ContainerId containerId, ExitStatus exit, String message, Optional<StatusReason> reason)
+            implements ContainerEvent {
+        public Exited(ContainerId containerId, ExitStatus exit, String message) {
+            this(containerId, exit, message, Optional.empty());
+        }
+    }
 
     /** The container never started. {@code sentence} gives the cause and the fix. */
     record Failed(ContainerId containerId, String sentence) implements ContainerEvent {}

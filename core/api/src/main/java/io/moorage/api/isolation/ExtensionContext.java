@@ -7,7 +7,13 @@ import io.moorage.api.Experimental;
  *
  * @param stateDirectory the absolute path of an existing directory that belongs to the extension's plugin. It survives
  *     agent restarts, host reboots and plugin upgrades
+ * @param dataDirectory the absolute path of the agent's data directory, for an isolator that hides it from tasks
  * @since 0.2
  */
 @Experimental(since = "0.2")
-public record ExtensionContext(String stateDirectory) {}
+public record ExtensionContext(String stateDirectory, String dataDirectory) {
+    /** Creates a context for tests, with one directory for both purposes. */
+    public ExtensionContext(String stateDirectory) {
+        this(stateDirectory, stateDirectory);
+    }
+}

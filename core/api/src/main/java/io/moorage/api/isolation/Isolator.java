@@ -56,7 +56,7 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
         return false;
     }
 
-    /** Returns statistics of a running container, which the agent adds to its own. Called about once a second. */
+    /** Returns statistics of a running container, shown as {@code ISOLATOR/KEY}. Called about once a second. */
     default Map<String, Number> usage(ContainerId containerId) {
         return Map.of();
     }

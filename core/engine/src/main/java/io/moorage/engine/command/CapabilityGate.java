@@ -32,6 +32,12 @@ public record CapabilityGate(Function<Object, Set<String>> required, Supplier<Se
     Optional<String> launchProblem(TaskInfo task, LaunchTerms terms, AgentInfo agent) {
         var needed = new HashSet<>(required.apply(task));
         needed.addAll(required.apply(terms));
+        // The field is old, but an old agent ignores it for a task without an image.
+        if (task.container()
+                .filter(info -> !info.hasImage() && !info.volumes().isEmpty())
+                .isPresent()) {
+            needed.add("process-volumes");
+        }
         var missing = Capabilities.missing(needed, agent.capabilities());
         return missing.isEmpty()
                 ? Optional.empty()

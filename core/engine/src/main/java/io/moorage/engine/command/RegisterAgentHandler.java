@@ -122,7 +122,11 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
     /** What was reserved or created is not given up because an agent was configured anew. */
     private static Optional<String> missing(ToMaster.Register register, Resources converted) {
         var has = register.info().resources();
-        return has.contains(converted.configured())
+        // A plugin's resource shrinks when a device fails, which must not stop the agent.
+        var required = converted.configured().stream()
+                .filter(resource -> Resources.BUILT_IN.contains(resource.name()))
+                .toList();
+        return has.contains(Resources.of(required))
                 ? Optional.empty()
                 : Optional.of(
                         ("Agent '%s' reports %s, which does not cover its reservations and volumes (%s). Restore its "

@@ -1,6 +1,7 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ResourceRules;
@@ -56,7 +57,7 @@ final class TaskValidation {
                             .formatted(id, path.get()));
         }
         if (task.command().value().isEmpty()
-                && task.container().isEmpty()
+                && task.container().filter(ContainerInfo::hasImage).isEmpty()
                 && task.executor().filter(ExecutorInfo::custom).isEmpty()) {
             return Optional.of("Task '%s' has neither a command nor a container.".formatted(id));
         }
@@ -65,7 +66,7 @@ final class TaskValidation {
                     "Task '%s' needs %s, but the offer has %s left. Wait for a larger offer or request fewer resources."
                             .formatted(id, task.resources(), left.isEmpty() ? "nothing" : left));
         }
-        return Optional.empty();
+        return NetworkValidation.problem(task);
     }
 
     private Optional<String> problem(Resources resources) {
@@ -81,7 +82,8 @@ final class TaskValidation {
 
     /** A process sees no other root than the host's. */
     private static Optional<String> absolute(TaskInfo task) {
-        return task.container().isPresent() || task.resources().special().isEmpty()
+        return task.container().filter(ContainerInfo::hasImage).isPresent()
+                        || task.resources().special().isEmpty()
                 ? Optional.empty()
                 : task.resources().persistentVolumes().special().stream()
                         .flatMap(resource -> resource.kind().disk().stream())

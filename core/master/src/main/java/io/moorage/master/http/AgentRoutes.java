@@ -12,6 +12,7 @@ import io.moorage.api.ResourceOperation.Reserve;
 import io.moorage.api.ResourceOperation.Shrink;
 import io.moorage.api.ResourceOperation.Unreserve;
 import io.moorage.api.Resources;
+import io.moorage.api.Value;
 import io.moorage.api.Value.Scalar;
 import io.moorage.codec.ResourceJsonReader;
 import io.moorage.codec.ResourceJsonWriter;
@@ -19,6 +20,7 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Visible;
 import io.moorage.wire.scheduler.OperationAccess;
@@ -194,6 +196,7 @@ final class AgentRoutes {
                 .filter(has -> !has.special().isEmpty())
                 .ifPresent(has -> json.put("resourcesByKind", new JsonArray(ResourceJsonWriter.text(has))));
         live.ifPresent(known -> json.put("runtimes", runtimes(known.info())));
+        live.ifPresent(known -> json.put("customResources", customResources(known)));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
         agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
         live.flatMap(known -> state.decided().maintenance().windowOf(known.info()))
@@ -211,5 +214,28 @@ final class AgentRoutes {
                     .put("warning", runtime.warning()));
         }
         return json;
+    }
+
+    private static JsonArray customResources(LiveAgent agent) {
+        var json = new JsonArray();
+        var used = agent.used().flattened().byName();
+        agent.info().resources().flattened().byName().forEach((name, total) -> {
+            if (!Resources.BUILT_IN.contains(name)) {
+                json.add(new JsonObject()
+                        .put("name", name)
+                        .put("total", count(total))
+                        .put("used", count(used.getOrDefault(name, new Value.Scalar(0)))));
+            }
+        });
+        return json;
+    }
+
+    private static double count(Value value) {
+        return switch (value) {
+            case Value.Scalar scalar -> scalar.units();
+            case Value.Ranges ranges -> (double) ranges.count();
+            case Value.Items items -> items.items().size();
+            case Value.Text text -> 0;
+        };
     }
 }

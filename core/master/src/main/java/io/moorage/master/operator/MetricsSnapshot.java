@@ -167,7 +167,9 @@ final class MetricsSnapshot {
     }
 
     private void share(String kind, Resources total, Resources used) {
-        for (var name : MEASURED) {
+        var names = new TreeSet<>(MEASURED);
+        names.addAll(total.scalars().byName().keySet());
+        for (var name : names) {
             var prefix = "master/" + name + kind;
             put(prefix + "_total", total.units(name));
             put(prefix + "_used", used.units(name));

@@ -3,7 +3,6 @@ package io.moorage.wire.scheduler;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
-import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FetchUri;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
  * left out.
  */
 final class TaskMessages {
-    private static final List<String> UNSERVED_OF_CONTAINER = List.of("linux_info", "rlimit_info", "tty_info");
 
     private TaskMessages() {}
 
@@ -77,7 +75,7 @@ final class TaskMessages {
                             .filter(data -> task.has("executor"))
                             .orElse(Blob.EMPTY))
                     .secrets(secrets)
-                    .container(container(task.message("container").map(TaskMessages::withoutShared)))
+                    .container(ContainerReader.read(task.message("container").map(TaskMessages::withoutShared)))
                     .sharedDirectories(sharedDirectories(task))
                     .healthChecks(task.message("health_check").map(CheckMessages::healthCheck).stream()
                             .toList())
@@ -131,7 +129,7 @@ final class TaskMessages {
         return Duration.ofNanos(duration.number("nanoseconds").orElseThrow());
     }
 
-    private static IllegalArgumentException unserved(String what, String instead) {
+    static IllegalArgumentException unserved(String what, String instead) {
         return new IllegalArgumentException("Moorage does not support %s for tasks. %s".formatted(what, instead));
     }
 
@@ -168,77 +166,8 @@ final class TaskMessages {
         return new CommandInfo(shell, value, arguments, environment);
     }
 
-    /** A Mesos container without an image is a plain process. */
-    private static Optional<ContainerInfo> container(Optional<Message> described) {
-        if (described.isEmpty()) {
-            return Optional.empty();
-        }
-        var container = described.get();
-        for (var field : UNSERVED_OF_CONTAINER) {
-            if (container.has(field)) {
-                throw unserved("'container.%s'".formatted(field), "Remove the field.");
-            }
-        }
-        if (container.messages("network_infos").stream().anyMatch(network -> network.has("name"))) {
-            throw unserved("named networks", "Use HOST, BRIDGE or NONE.");
-        }
-        var docker = container.message("docker");
-        if (docker.isPresent()) {
-            return Optional.of(docker(container, docker.get()));
-        }
-        if (container.message("mesos").filter(mesos -> mesos.has("image")).isPresent()
-                || !container.messages("volumes").isEmpty()) {
-            throw unserved("images and volumes in MESOS containers", "Use a DOCKER container.");
-        }
-        return Optional.empty();
-    }
-
-    private static ContainerInfo docker(Message container, Message docker) {
-        if (docker.has("volume_driver")) {
-            throw unserved("'volume_driver'", "Use host volumes.");
-        }
-        var network = docker.text("network").orElse("HOST");
-        if (network.equals("USER")) {
-            throw unserved("networks of type USER", "Use HOST, BRIDGE or NONE.");
-        }
-        var parameters = docker.messages("parameters").stream()
-                .map(parameter -> new ContainerInfo.Parameter(
-                        parameter.text("key").orElseThrow(),
-                        parameter.text("value").orElseThrow()))
-                .toList();
-        var hostname = container.text("hostname").map(name -> new ContainerInfo.Parameter("hostname", name));
-        return new ContainerInfo(
-                docker.text("image").orElseThrow(),
-                ContainerInfo.Network.valueOf(network),
-                docker.messages("port_mappings").stream()
-                        .map(TaskMessages::portMapping)
-                        .toList(),
-                container.messages("volumes").stream().map(TaskMessages::volume).toList(),
-                Stream.concat(parameters.stream(), hostname.stream()).toList(),
-                docker.flag("force_pull_image").orElse(false),
-                docker.flag("privileged").orElse(false));
-    }
-
-    private static ContainerInfo.PortMapping portMapping(Message mapping) {
-        return new ContainerInfo.PortMapping(
-                port(mapping, "host_port"),
-                port(mapping, "container_port"),
-                mapping.text("protocol").orElse("tcp"));
-    }
-
     static int port(Message message, String field) {
         return Math.toIntExact(message.number(field).orElseThrow());
-    }
-
-    private static ContainerInfo.Volume volume(Message volume) {
-        if (volume.has("image") || volume.has("source")) {
-            throw unserved("volumes other than host volumes", "Specify a host_path.");
-        }
-        return new ContainerInfo.Volume(
-                volume.text("host_path")
-                        .orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
-                volume.text("container_path").orElseThrow(),
-                volume.text("mode").filter("RO"::equals).isPresent());
     }
 
     /** Returns the command that the agent runs: the task's own or its executor's. */
@@ -282,7 +211,7 @@ final class TaskMessages {
                         ? CommandInfo.shell("", Map.of())
                         : withoutSecrets(executor.message("command").orElseThrow())
                                 .as(user),
-                container(executor.message("container")),
+                ContainerReader.read(executor.message("container")),
                 executor.bytes("data").orElse(Blob.EMPTY),
                 executor.message("shutdown_grace_period").map(TaskMessages::nanoseconds),
                 LabelMessages.read(executor.message("labels")));

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.AgentId;
 import io.moorage.api.CheckInfo;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.NamedNetwork;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretReference;
 import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
+import io.moorage.wire.ContainerMessages;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Schema;
 import io.moorage.wire.WireCodec;
@@ -22,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +63,35 @@ class TaskMessagesTest {
                 + "'source':{'sandbox_path':{'type':'PARENT','path':'data'}}}]}";
         assertThat(read(part).sharedDirectories()).containsExactly(new SharedDirectory("data", "in"));
         assertThatThrownBy(() -> read(part.replace("data", "../data"))).hasMessageContaining("slash");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'type':'MESOS'", "'type':'DOCKER','docker':{'image':'app','network':'USER'}"})
+    void shouldReadAndWriteNamedNetworksAndHostVolumes(String runtime) throws Exception {
+        var info = read("'container':{" + runtime
+                        + ",'volumes':[{'mode':'RO','host_path':'/srv','container_path':'in'}],"
+                        + "'network_infos':[{'name':'blue','labels':{'labels':[{'key':'k','value':'v'}]},"
+                        + "'port_mappings':[{'host_port':31000,'container_port':80}]}]}")
+                .container()
+                .orElseThrow();
+
+        assertThat(info.hasImage()).isEqualTo(runtime.contains("DOCKER"));
+        assertThat(info.networks()).containsExactly(new NamedNetwork("blue", new TreeMap<>(Map.of("k", "v"))));
+        assertThat(info.portMappings()).containsExactly(new ContainerInfo.PortMapping(31000, 80, "tcp"));
+        assertThat(info.volumes()).containsExactly(new ContainerInfo.Volume("/srv", "in", true));
+        assertThat(ContainerReader.read(Optional.of(ContainerMessages.write(info))))
+                .contains(info);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'docker':{'image':'app','network':'USER'} | Specify both or neither
+            'network_infos':[{'name':'container:other'}] | Invalid network name
+            'network_infos':[{'name':'n','ip_addresses':[{'ip_address':'192.0.2.1'}]}] | static IP
+            """)
+    void shouldRejectInvalidNetworks(String part, String message) {
+        assertThatThrownBy(() -> read("'container':{'type':'DOCKER'," + part + "}"))
+                .hasMessageContaining(message);
     }
 
     @Test

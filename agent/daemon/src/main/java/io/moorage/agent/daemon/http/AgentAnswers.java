@@ -210,7 +210,13 @@ final class AgentAnswers {
 
     private static Message numbers(SortedMap<String, Number> numbers) {
         var message = builder("ResourceStatistics");
-        numbers.forEach((name, value) -> message.set(name, value instanceof Double ? value : value.longValue()));
+        var schema = message.build().schema();
+        // Isolators add statistics that the message has no field for.
+        numbers.forEach((name, value) -> {
+            if (schema.declares(name)) {
+                message.set(name, value instanceof Double ? value : value.longValue());
+            }
+        });
         return message.build();
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The metrics that there are of those of Mesos' agents, by Mesos' names. Tasks and their statuses are counted over those that are still known. */
@@ -100,7 +101,9 @@ final class Metrics {
     }
 
     private void share(String kind, Resources total, Resources used) {
-        for (var name : MEASURED) {
+        var names = new TreeSet<>(MEASURED);
+        names.addAll(total.scalars().byName().keySet());
+        for (var name : names) {
             var prefix = "slave/" + name + kind;
             put(prefix + "_total", total.units(name));
             put(prefix + "_used", used.units(name));

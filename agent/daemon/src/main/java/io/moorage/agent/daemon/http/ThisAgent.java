@@ -49,6 +49,13 @@ public record ThisAgent(
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     }
 
+    /** Returns the description with the current resources, which plugins change while the agent runs. */
+    @Override
+    public AgentInfo info() {
+        var current = image.get();
+        return current.agentVersion() == 0 ? info : info.with(current.resources());
+    }
+
     /** The same agent, as somebody sees it who may not see all. */
     ThisAgent showing(Predicate<FrameworkId> others) {
         return new ThisAgent(

@@ -66,7 +66,7 @@ public final class AgentExtensions implements AutoCloseable {
             var host = HostInspection.read(dataDirectory);
             for (var extension : extensions) {
                 opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
-                opened.getLast().open(new ExtensionContext(state.toString()), pollInterval);
+                opened.getLast().open(new ExtensionContext(state.toString(), dataDirectory.toString()), pollInterval);
             }
             activate(pluginId, opened);
         } catch (IOException e) {

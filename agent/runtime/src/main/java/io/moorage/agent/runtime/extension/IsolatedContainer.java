@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -126,7 +127,8 @@ final class IsolatedContainer {
         var statistics = new TreeMap<String, Number>();
         for (var one : active.implementing("usage")) {
             try {
-                statistics.putAll(one.call("usage", () -> plain(one.isolator().usage(id))));
+                one.call("usage", () -> plain(one.isolator().usage(id)))
+                        .forEach((name, value) -> statistics.put(one.name() + "/" + name, value));
             } catch (ExtensionException e) {
                 LOG.debug("Cannot read the usage of container '{}'.", id.value(), e);
             }
@@ -207,7 +209,14 @@ final class IsolatedContainer {
                 .filter(limitation -> !exited.exit().equals(new ExitStatus.Exited(0)));
         return violation
                 .or(() -> found)
-                .map(limitation -> new ContainerEvent.Exited(id, limitation.exit(), limitation.sentence()))
+                .map(limitation -> new ContainerEvent.Exited(
+                        id,
+                        limitation.exit(),
+                        limitation.sentence(),
+                        Optional.of(
+                                limitation.exit() instanceof ExitStatus.OutOfMemory
+                                        ? StatusReason.CONTAINER_LIMITATION_MEMORY
+                                        : StatusReason.CONTAINER_LIMITATION)))
                 .orElse(exited);
     }
 

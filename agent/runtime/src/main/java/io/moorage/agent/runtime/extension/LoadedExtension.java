@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -19,7 +18,6 @@ import org.slf4j.LoggerFactory;
 final class LoadedExtension {
     private static final Logger LOG = LoggerFactory.getLogger(LoadedExtension.class);
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_./-]{1,64}");
-    private static final Set<String> BUILT_IN = Set.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.PORTS);
 
     private final GuardedExtension guarded;
     private final ResourceInventory inventory;
@@ -44,7 +42,7 @@ final class LoadedExtension {
                     "%s has an invalid name; use up to 64 letters, digits, '_', '.', '/' and '-'".formatted(guarded));
         }
         if (isResourceType()) {
-            if (BUILT_IN.contains(guarded.name())) {
+            if (Resources.BUILT_IN.contains(guarded.name())) {
                 throw new ExtensionException(
                         "resource '%s' is built in; choose another name".formatted(guarded.name()));
             }

@@ -15,13 +15,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A runtime whose containers start once what their tasks ask for lies in their sandboxes. What is killed meanwhile never starts. Orders are
  * passed on one at a time.
  */
 public final class FetchingContainerizer implements Containerizer {
+    private static final Logger LOG = LoggerFactory.getLogger(FetchingContainerizer.class);
     private static final int AT_ONCE_MAX = 16;
 
     private final Containerizer runtime;
@@ -32,6 +36,7 @@ public final class FetchingContainerizer implements Containerizer {
     /** An order that comes twice fetches once. */
     private final Set<ContainerId> begun = new HashSet<>();
 
+    private final Map<ContainerId, String> sandboxes = new ConcurrentHashMap<>();
     private ContainerListener listener = event -> {};
 
     /** @param users as whom tasks run */
@@ -53,13 +58,32 @@ public final class FetchingContainerizer implements Containerizer {
 
     @Override
     public synchronized void recover(List<ContainerConfig> known, ContainerListener events) {
-        listener = events;
+        listener = event -> {
+            if (event instanceof ContainerEvent.Failed failed) {
+                recordFailure(failed);
+            }
+            events.on(event);
+        };
         known.forEach(config -> begun.add(config.containerId()));
-        runtime.recover(known, events);
+        known.forEach(config -> sandboxes.put(config.containerId(), config.sandbox()));
+        runtime.recover(known, listener);
+    }
+
+    /** This is the outermost runtime, so the failures of fetches, isolators and runtimes all pass here. */
+    private void recordFailure(ContainerEvent.Failed failed) {
+        var sandbox = sandboxes.get(failed.containerId());
+        try {
+            if (sandbox != null) {
+                Sandbox.recordFailure(Path.of(sandbox), failed.sentence());
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot write the launch failure to sandbox '{}': {}.", sandbox, e.toString());
+        }
     }
 
     @Override
     public synchronized void launch(ContainerConfig config) {
+        sandboxes.put(config.containerId(), config.sandbox());
         if (config.task().command().uris().isEmpty()) {
             runtime.launch(config);
         } else if (begun.add(config.containerId())) {
@@ -120,6 +144,7 @@ public final class FetchingContainerizer implements Containerizer {
     @Override
     public synchronized void remove(ContainerId containerId) {
         begun.remove(containerId);
+        sandboxes.remove(containerId);
         runtime.remove(containerId);
     }
 

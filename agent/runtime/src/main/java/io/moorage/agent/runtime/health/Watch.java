@@ -45,9 +45,7 @@ final class Watch {
             case HealthCheck.Tcp tcp -> tcp.port();
             case HealthCheck.Command command -> 0;
         };
-        return container.task().container().stream()
-                .flatMap(info -> info.portMappings().stream())
-                .anyMatch(mapping -> mapping.hostPort() == port);
+        return container.portMappings().stream().anyMatch(mapping -> mapping.hostPort() == port);
     }
 
     ContainerId id() {

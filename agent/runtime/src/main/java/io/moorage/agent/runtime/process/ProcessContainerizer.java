@@ -9,6 +9,7 @@ import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.process.ContainerEnding.FirstProcess;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.StatusReason;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -295,12 +297,15 @@ public final class ProcessContainerizer implements Containerizer {
 
     /** A command that did its work in spite of a bound reached by one of its children has done it. */
     private ContainerEvent exited(ContainerId id, ExitStatus status) {
-        var message = Container.sentence(status) + wrapperErrors.take(id);
+        var errors = wrapperErrors.take(id);
+        var reason = Optional.of(StatusReason.COMMAND_EXECUTOR_FAILED)
+                .filter(failed -> !errors.isEmpty() && !status.equals(new ExitStatus.Exited(0)));
         return isolators
                 .limitation(id)
                 .filter(limitation -> !status.equals(new ExitStatus.Exited(0)))
                 .map(limitation -> new ContainerEvent.Exited(id, limitation.exit(), limitation.sentence()))
-                .orElseGet(() -> new ContainerEvent.Exited(id, Container.exit(status), message));
+                .orElseGet(() -> new ContainerEvent.Exited(
+                        id, Container.exit(status), Container.sentence(status) + errors, reason));
     }
 
     private void failed(Container container, String sentence) {

@@ -86,6 +86,8 @@ class FetchingContainerizerTest {
                                         "container 'c'",
                                         "failed to fetch '/no/such/file'",
                                         "no such file on this host"));
+        assertThat(directory.resolve("runs/c/stdout")).isEmptyFile();
+        assertThat(directory.resolve("runs/c/stderr")).content().contains("failed to fetch");
     }
 
     @Test

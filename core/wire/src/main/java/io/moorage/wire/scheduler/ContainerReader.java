@@ -1,0 +1,117 @@
+package io.moorage.wire.scheduler;
+
+import static io.moorage.wire.scheduler.TaskMessages.port;
+import static io.moorage.wire.scheduler.TaskMessages.unserved;
+
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.NamedNetwork;
+import io.moorage.wire.LabelMessages;
+import io.moorage.wire.Message;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads Mesos' {@code ContainerInfo}. Unsupported fields are rejected by name. */
+final class ContainerReader {
+    private static final List<String> UNSERVED_OF_CONTAINER = List.of("linux_info", "rlimit_info", "tty_info");
+
+    private ContainerReader() {}
+
+    /** A Mesos container without an image is a plain process. */
+    static Optional<ContainerInfo> read(Optional<Message> described) {
+        if (described.isEmpty()) {
+            return Optional.empty();
+        }
+        var container = described.get();
+        for (var field : UNSERVED_OF_CONTAINER) {
+            if (container.has(field)) {
+                throw unserved("'container.%s'".formatted(field), "Remove the field.");
+            }
+        }
+        var docker = container.message("docker");
+        if (docker.isPresent()) {
+            return Optional.of(docker(container, docker.get()));
+        }
+        if (container.message("mesos").filter(mesos -> mesos.has("image")).isPresent()) {
+            throw unserved("images in MESOS containers", "Use a DOCKER container.");
+        }
+        var volumes = container.messages("volumes").stream()
+                .map(ContainerReader::volume)
+                .toList();
+        var networks = networks(container);
+        return volumes.isEmpty() && networks.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ContainerInfo.process(volumes, networks, portMappings(named(container))));
+    }
+
+    private static Stream<Message> named(Message container) {
+        return container.messages("network_infos").stream().filter(network -> network.has("name"));
+    }
+
+    private static List<NamedNetwork> networks(Message container) {
+        if (named(container)
+                .flatMap(network -> network.messages("ip_addresses").stream())
+                .anyMatch(address -> address.has("ip_address"))) {
+            throw unserved("static IP addresses", "Remove 'ip_address'.");
+        }
+        return named(container)
+                .map(network -> new NamedNetwork(
+                        network.text("name").orElseThrow(), LabelMessages.read(network.message("labels"))))
+                .toList();
+    }
+
+    /** A framework may repeat a mapping in the Docker settings and in each network. */
+    private static List<ContainerInfo.PortMapping> portMappings(Stream<Message> owners) {
+        return owners.flatMap(owner -> owner.messages("port_mappings").stream())
+                .map(ContainerReader::portMapping)
+                .distinct()
+                .toList();
+    }
+
+    private static ContainerInfo docker(Message container, Message docker) {
+        if (docker.has("volume_driver")) {
+            throw unserved("'volume_driver'", "Use host volumes.");
+        }
+        var networks = networks(container);
+        var network = docker.text("network").orElse(networks.isEmpty() ? "HOST" : "USER");
+        if (network.equals("USER") == networks.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Docker network USER and a name in 'network_infos' require each other. Specify both or neither.");
+        }
+        var parameters = docker.messages("parameters").stream()
+                .map(parameter -> new ContainerInfo.Parameter(
+                        parameter.text("key").orElseThrow(),
+                        parameter.text("value").orElseThrow()))
+                .toList();
+        var hostname = container.text("hostname").map(name -> new ContainerInfo.Parameter("hostname", name));
+        return new ContainerInfo(
+                docker.text("image").orElseThrow(),
+                networks.isEmpty() ? ContainerInfo.Network.valueOf(network) : ContainerInfo.Network.BRIDGE,
+                portMappings(Stream.concat(Stream.of(docker), named(container))),
+                container.messages("volumes").stream()
+                        .map(ContainerReader::volume)
+                        .toList(),
+                Stream.concat(parameters.stream(), hostname.stream()).toList(),
+                docker.flag("force_pull_image").orElse(false),
+                docker.flag("privileged").orElse(false),
+                networks);
+    }
+
+    private static ContainerInfo.PortMapping portMapping(Message mapping) {
+        return new ContainerInfo.PortMapping(
+                port(mapping, "host_port"),
+                port(mapping, "container_port"),
+                mapping.text("protocol").orElse("tcp"));
+    }
+
+    private static ContainerInfo.Volume volume(Message volume) {
+        if (volume.has("image") || volume.has("source")) {
+            throw unserved("volumes other than host volumes", "Specify a host_path.");
+        }
+        return new ContainerInfo.Volume(
+                volume.text("host_path")
+                        .orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
+                volume.text("container_path").orElseThrow(),
+                volume.text("mode").filter("RO"::equals).isPresent());
+    }
+}
