@@ -140,6 +140,11 @@ public final class AgentExtensions implements AutoCloseable {
         return active.resourceTypes().stream().map(GuardedExtension::name).toList();
     }
 
+    /** Returns whether a configured plugin is not running. Does not block. */
+    public boolean failed(String pluginId) {
+        return failures.containsKey(pluginId);
+    }
+
     /** Returns why a plugin is unhealthy. Does not block. */
     public Optional<String> problem(String pluginId) {
         var text = Stream.concat(

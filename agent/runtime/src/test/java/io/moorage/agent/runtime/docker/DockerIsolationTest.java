@@ -1,0 +1,105 @@
+package io.moorage.agent.runtime.docker;
+
+import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.agent.runtime.extension.ExtendedRuntime;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.NamedNetwork;
+import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.isolation.Device;
+import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plugin isolators and named networks with a real engine. */
+@Tag("docker")
+class DockerIsolationTest {
+    private static final String OWNER = "test-" + UUID.randomUUID();
+    private static final ContainerInfo IMAGE = DockerContainerizerTest.container(ContainerInfo.Network.NONE, List.of());
+
+    @TempDir
+    static Path directory;
+
+    private static DockerEngine engine;
+    private static ExtendedRuntime agent;
+
+    @BeforeAll
+    static void start() throws Exception {
+        TestEngine.require();
+        engine = new DockerEngine(Optional.empty(), Duration.ofSeconds(60));
+        TestEngine.image(engine);
+        var config = DockerConfig.of(OWNER, directory.resolve("docker"), "127.0.0.1");
+        agent = new ExtendedRuntime(
+                        directory, Duration.ofSeconds(60), plugins -> new DockerContainerizer(config, List.of(plugins)))
+                .recover(List.of());
+    }
+
+    @AfterEach
+    void removePlugin() {
+        agent.extensions.remove("test");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (agent != null) {
+            agent.close();
+            TestEngine.sweep(engine, OWNER);
+            engine.close();
+        }
+    }
+
+    @Test
+    void shouldApplyEveryContribution() throws Exception {
+        var file = Files.writeString(directory.resolve("file"), "mounted\n");
+        agent.put(
+                "test",
+                launch -> launch.unchanged()
+                        .withVariable("A", "variable")
+                        .withCommandPrefix(List.of("/bin/env", "B=wrapped"))
+                        .withMount(new Mount(file.toString(), "/config", true))
+                        .withDevice(new Device("/dev/zero", "/dev/card0"))
+                        .withLimits(new Limits(OptionalLong.empty(), OptionalLong.empty(), OptionalLong.of(77)))
+                        .withDockerOption("oom-score-adj", "900")
+                        .withDockerOption("hostname", "isolated"));
+        var script =
+                "echo $A $B; cat /config /proc/self/oom_score_adj; hostname; cd /sys/fs/cgroup; cat pids.max pids/pids.max; test -c /dev/card0";
+        var command = new CommandInfo(false, "sh", List.of("-c", script), new TreeMap<>());
+
+        assertThat(agent.output(shell("").command(command).container(Optional.of(IMAGE))))
+                .containsExactly("variable wrapped", "mounted", "900", "isolated", "77");
+    }
+
+    @Test
+    void shouldNameIsolatorWhoseResultDockerCannotApply() throws Exception {
+        var task = shell(":").container(Optional.of(IMAGE));
+        agent.put("test", launch -> launch.unchanged().withExecPrefix(List.of("nice")));
+        assertThat(agent.failure(task)).contains("isolator 'test'", "use a command prefix");
+        agent.put("test", launch -> launch.unchanged().withDockerOption("cpuset", "0"));
+        assertThat(agent.failure(task)).contains("isolator 'test'", "unknown Docker option 'cpuset'");
+    }
+
+    @Test
+    void shouldJoinNetworkByName() {
+        assertThat(agent.failure(in(OWNER))).contains("Docker has no network '" + OWNER);
+        assertThat(agent.events.started(agent.launch(in("bridge"))).ip()).matches("\\d+(\\.\\d+){3}");
+    }
+
+    private static TaskInfoBuilder in(String network) {
+        return shell("sleep 600").container(Optional.of(IMAGE.withNetworks(List.of(NamedNetwork.of(network)))));
+    }
+}
