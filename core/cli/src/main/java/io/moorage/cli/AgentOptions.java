@@ -10,6 +10,7 @@ import io.moorage.cli.host.RuntimeChoice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What can be said of an agent, alone or as a part of up. */
@@ -101,6 +102,9 @@ final class AgentOptions {
                     "limit tasks to their requested CPUs, even when the host has idle CPUs (default: ${DEFAULT-VALUE})")
     private boolean capCpus;
 
+    @Mixin
+    private ExecutorOptions executors = new ExecutorOptions();
+
     AgentFlags flags(
             MasterAddress http,
             boolean insecureListen,
@@ -119,6 +123,7 @@ final class AgentOptions {
                 clusterSecret,
                 authenticate,
                 retention(),
+                executors.timeouts(),
                 switchUser,
                 capCpus);
     }

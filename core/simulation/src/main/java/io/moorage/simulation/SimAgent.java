@@ -267,8 +267,8 @@ public final class SimAgent implements SimLink.End {
             case AgentOutput.Launch launch -> launch(launch.config());
             case AgentOutput.ToExecutor to ->
                 Optional.ofNullable(executors.get(to.containerId())).ifPresent(executor -> executor.on(to.event()));
-            case AgentOutput.CreateDirectory create -> {}
-            case AgentOutput.Grow grow -> {}
+
+            case AgentOutput.Resize resize -> {}
             case AgentOutput.Signal signal -> host.signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> host.remove(remove.containerId());
             case AgentOutput.Recover recover ->

@@ -59,6 +59,7 @@ final class SimExecutor {
                 report(launch.task().taskId(), TaskState.TASK_RUNNING);
             }
             case ExecutorEvent.LaunchGroup group -> group.tasks().forEach(task -> on(new ExecutorEvent.Launch(task)));
+            case ExecutorEvent.Rejected error -> throw world.broken("A correct executor got ERROR: " + error.message());
             case ExecutorEvent.Kill kill -> kill(kill.taskId());
             case ExecutorEvent.Acknowledged done -> unacknowledged.remove(done.uuid());
             case ExecutorEvent.Message message -> send(new ExecutorCall.Message(message.data()));

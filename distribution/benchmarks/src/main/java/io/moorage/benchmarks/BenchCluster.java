@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** An {@code up} of the benchmark's own, on a free port and data of its own; nothing of it is left after {@link #close}. */
 final class BenchCluster implements AutoCloseable {
@@ -52,18 +53,16 @@ final class BenchCluster implements AutoCloseable {
         return start(RuntimeChoice.process, environment);
     }
 
-    private double start(RuntimeChoice runtime, Map<String, String> environment) {
+    /** Starts it with an agent that offers these resources, whatever the host has. */
+    void startWithResources(String resources) {
+        start(RuntimeChoice.process, surroundings.environment(), "--resources", resources);
+    }
+
+    private double start(RuntimeChoice runtime, Map<String, String> environment, String... more) {
         long from = System.nanoTime();
-        moor(
-                environment,
-                "up",
-                "--detach",
-                "--http",
-                "127.0.0.1:0",
-                "--runtime",
-                runtime.name(),
-                "--data",
-                data().toString());
+        var up = Stream.of(
+                "up", "--detach", "--http", "127.0.0.1:0", "--runtime", runtime.name(), "--data", data().toString());
+        moor(environment, Stream.concat(up, Stream.of(more)).toArray(String[]::new));
         return (System.nanoTime() - from) / 1e6;
     }
 
@@ -73,6 +72,10 @@ final class BenchCluster implements AutoCloseable {
 
     MasterClient master() {
         return new MasterClient(running().address(), "bench");
+    }
+
+    int port() {
+        return running().address().port();
     }
 
     ProcessFigures up() {

@@ -235,6 +235,35 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(description = "Measure tasks per second through one custom executor on a real agent.")
+    int executor(
+            @Option(
+                            names = "--tasks",
+                            paramLabel = "N",
+                            defaultValue = "50000",
+                            description = "tasks per round (default: 50000)")
+                    int tasks,
+            @Option(
+                            names = "--rounds",
+                            paramLabel = "N",
+                            defaultValue = "5",
+                            description = "number of rounds after warm-up (default: 5)")
+                    int rounds,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
+            throws IOException, InterruptedException {
+        if (tasks < 1 || rounds < 1) {
+            throw new ParameterException(spec.commandLine(), "--tasks and --rounds must be at least 1.");
+        }
+        var report = new Report(surroundings, "executor");
+        report.put("tasks", tasks);
+        report.put("rounds", rounds);
+        try (var cluster = BenchCluster.in(data, surroundings)) {
+            new ExecutorBenchmark(cluster, report).measure(tasks, rounds);
+        }
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Measure simulations per second on one thread.")
     int simulate(
             @Option(

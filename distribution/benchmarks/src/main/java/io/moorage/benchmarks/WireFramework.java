@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class WireFramework implements AutoCloseable {
     private static final int TASKS_PER_OFFER = 500;
     /** So many tasks are launched before others are known to run: who wrote them all at once would hear nothing meanwhile. */
     private static final int AHEAD_MAX = 10_000;
+
+    /** The limit on unfinished tasks in one executor; their updates fit in the agent's queue. */
+    private static final int IN_EXECUTOR_MAX = 1_000;
 
     private static final int UNANSWERED_MAX = 1_000;
     private static final int RECORD_BYTES_MAX = 64 << 20;
@@ -159,7 +163,7 @@ final class WireFramework implements AutoCloseable {
         }
     }
 
-    private static Message.Builder builder(String name) {
+    static Message.Builder builder(String name) {
         return Message.builder(Schema.mesosV1().message(name));
     }
 
@@ -170,11 +174,32 @@ final class WireFramework implements AutoCloseable {
             int ahead = tasks - toLaunch - running.size();
             int now = Math.min(toLaunch, AHEAD_MAX - ahead);
             if (now >= Math.min(toLaunch, TASKS_PER_OFFER)) {
-                toLaunch -= accept(now);
+                toLaunch -= accept(now, Optional.empty());
             }
             var status = nextStatus();
             if (status.isPresent()) {
                 running.put(id(status.get(), "task_id"), id(status.get(), "agent_id"));
+            }
+        }
+        awaitAnswers();
+    }
+
+    /** Runs tasks in a custom executor. Returns when all have finished and their statuses are acknowledged. */
+    void complete(int tasks, Message executor) throws IOException {
+        long last = launched + tasks;
+        var finished = new HashSet<Message>();
+        while (finished.size() < tasks) {
+            int left = (int) (last - launched);
+            int now = Math.min(left, IN_EXECUTOR_MAX - (tasks - left - finished.size()));
+            if (now >= Math.min(left, IN_EXECUTOR_MAX / 4)) {
+                accept(now, Optional.of(executor));
+            }
+            var status = nextStatus();
+            var state = status.flatMap(update -> update.text("state")).orElse("TASK_RUNNING");
+            if (state.equals("TASK_FINISHED")) {
+                finished.add(id(status.get(), "task_id"));
+            } else if (!state.equals("TASK_RUNNING")) {
+                throw new IOException("A task did not finish: " + status.get());
             }
         }
         awaitAnswers();
@@ -214,7 +239,7 @@ final class WireFramework implements AutoCloseable {
         }
         event.message("rescind").flatMap(rescind -> rescind.message("offer_id")).ifPresent(spare::remove);
         var status = event.message("update").flatMap(update -> update.message("status"));
-        if (status.isPresent()) {
+        if (status.isPresent() && status.get().has("uuid")) {
             acknowledge(status.get());
         }
         return status;
@@ -228,13 +253,13 @@ final class WireFramework implements AutoCloseable {
     }
 
     /** As many as there is room for; returns how many. */
-    private int accept(int tasks) throws IOException {
+    private int accept(int tasks, Optional<Message> executor) throws IOException {
         int accepted = 0;
         for (var offers = spare.values().iterator(); offers.hasNext() && accepted < tasks; ) {
             var offer = offers.next();
             int now = Math.min(TASKS_PER_OFFER, Math.min(tasks - accepted, room(offer)));
             if (now > 0) {
-                accept(offer, now);
+                accept(offer, now, executor);
                 accepted += now;
                 offers.remove();
             }
@@ -286,10 +311,10 @@ final class WireFramework implements AutoCloseable {
         return (int) (cpus / CPUS);
     }
 
-    private void accept(Message offer, int tasks) throws IOException {
+    private void accept(Message offer, int tasks, Optional<Message> executor) throws IOException {
         var infos = new ArrayList<Message>();
         for (int i = 0; i < tasks; i++) {
-            infos.add(task("t" + launched++, offer.message("agent_id").orElseThrow()));
+            infos.add(task("t" + launched++, offer.message("agent_id").orElseThrow(), executor));
         }
         call(
                 "ACCEPT",
@@ -313,16 +338,23 @@ final class WireFramework implements AutoCloseable {
     }
 
     static Message task(String taskId, Message agentId) {
+        return task(taskId, agentId, Optional.empty());
+    }
+
+    private static Message task(String taskId, Message agentId, Optional<Message> executor) {
         return builder("TaskInfo")
                 .set("name", taskId)
                 .set("task_id", builder("TaskID").set("value", taskId).build())
                 .set("agent_id", agentId)
                 .set("resources", List.of(scalar("cpus", CPUS), scalar("mem", MEM_MIB)))
-                .set("command", builder("CommandInfo").set("value", "true").build())
+                .set(
+                        executor.isPresent() ? "executor" : "command",
+                        executor.orElseGet(() ->
+                                builder("CommandInfo").set("value", "true").build()))
                 .build();
     }
 
-    private static Message scalar(String name, double value) {
+    static Message scalar(String name, double value) {
         return builder("Resource")
                 .set("name", name)
                 .set("type", "SCALAR")

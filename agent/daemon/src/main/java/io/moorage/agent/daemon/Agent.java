@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.agent.daemon.http.AgentRoutes;
@@ -27,9 +28,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -282,6 +280,7 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.CloseLink close -> link.close(close.linkId(), close.sentence());
             case AgentOutput.KeepVolumes order -> volumes.keep(order);
             case AgentOutput.Launch launch -> {
+                GroupSandbox.prepare(launch.config());
                 disk.launched(launch.config());
                 containerizers.launch(executors.withAccess(launch.config(), executorEndpoint));
             }
@@ -291,23 +290,15 @@ public final class Agent implements AutoCloseable {
                 containerizers.remove(remove.containerId());
             }
             case AgentOutput.ToExecutor to -> executors.send(to.containerId(), to.event());
-            case AgentOutput.CreateDirectory create -> createDirectory(Path.of(create.path()));
-            case AgentOutput.Grow grow ->
-                containerizers.grow(grow.config(), executors.pause(grow.config().containerId()));
+
+            case AgentOutput.Resize resize ->
+                containerizers.grow(
+                        resize.config(), executors.pause(resize.config().containerId()));
             case AgentOutput.Recover recover -> containerizers.recover(recover);
             case AgentOutput.WatchHealth watch -> watch(watch);
             case AgentOutput.UnwatchHealth unwatch -> health.unwatch(unwatch.containerId());
             case AgentOutput.Stop stop -> LOG.error("{}", stop.sentence());
             case AgentOutput.Note note -> LOG.info("{}", note.sentence());
-        }
-    }
-
-    private static void createDirectory(Path path) {
-        try {
-            Files.createDirectories(path);
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-x---"));
-        } catch (IOException e) {
-            LOG.warn("Cannot create shared directory '{}', so its tasks will fail: {}", path, e.toString());
         }
     }
 
@@ -336,7 +327,8 @@ public final class Agent implements AutoCloseable {
                 settings.workDirectory().toString(),
                 settings.environment(),
                 AgentConfig.KILL_GRACE_PERIOD_DEFAULT,
-                AgentConfig.TASKS_MAX_DEFAULT);
+                AgentConfig.TASKS_MAX_DEFAULT,
+                settings.executors());
     }
 
     private static void closeAll(Deque<AutoCloseable> closers) {

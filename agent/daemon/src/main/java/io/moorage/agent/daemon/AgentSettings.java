@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.http.AgentHttp;
+import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
@@ -53,7 +54,8 @@ public record AgentSettings(
         Optional<FaultDomain> domain,
         Optional<Path> identity,
         boolean authenticate,
-        SandboxRetention retention) {
+        SandboxRetention retention,
+        ExecutorTimeouts executors) {
     /** Mesos' own: five pings of 15 s each. */
     public static final Duration MASTER_SILENCE_DEFAULT = Duration.ofSeconds(75);
 
@@ -96,7 +98,8 @@ public record AgentSettings(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                SandboxRetention.DEFAULT);
+                SandboxRetention.DEFAULT,
+                ExecutorTimeouts.DEFAULT);
     }
 
     /** Resources as {@code --resources} has them; they win name by name over what was found. */
@@ -149,7 +152,8 @@ public record AgentSettings(
                 domain,
                 identity,
                 authenticate,
-                retention);
+                retention,
+                executors);
     }
 
     /**
@@ -182,6 +186,10 @@ public record AgentSettings(
         flags.put("recover", "reconnect");
         flags.put("authenticate_http_readonly", String.valueOf(authenticate));
         flags.put("authenticate_http_readwrite", String.valueOf(authenticate));
+        flags.put("executor_registration_timeout", MesosDuration.format(executors.registration()));
+        flags.put("executor_reregistration_timeout", MesosDuration.format(executors.reregistration()));
+        flags.put("executor_shutdown_grace_period", MesosDuration.format(executors.shutdownGracePeriod()));
+        flags.put("recovery_timeout", MesosDuration.format(executors.recovery()));
         flags.put("gc_delay", MesosDuration.format(retention.delay()));
         flags.put("gc_disk_headroom", String.valueOf(retention.diskHeadroom()));
         flags.put("disk_watch_interval", MesosDuration.format(retention.every()));

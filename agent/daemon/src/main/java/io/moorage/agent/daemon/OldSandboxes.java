@@ -1,13 +1,12 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.GroupSandbox;
+import io.moorage.agent.daemon.disk.Subdirectories;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.ContainerId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -147,11 +146,17 @@ final class OldSandboxes implements AutoCloseable {
     /** Every sandbox, whether or not its task is running. */
     List<Path> all() throws IOException {
         var runs = new ArrayList<Path>();
-        for (var agent : folders(workDirectory.resolve("slaves"))) {
-            for (var framework : folders(agent.resolve("frameworks"))) {
-                for (var task : folders(framework.resolve("executors"))) {
-                    runs.addAll(folders(task.resolve("runs")));
+        for (var agent : Subdirectories.of(workDirectory.resolve("slaves"))) {
+            for (var framework : Subdirectories.of(agent.resolve("frameworks"))) {
+                for (var task : Subdirectories.of(framework.resolve("executors"))) {
+                    runs.addAll(Subdirectories.of(task.resolve("runs")));
                 }
+            }
+        }
+        // The members of a running group expire one by one. Those of a finished group are removed with it.
+        for (var executor : image.get().heldExecutors()) {
+            if (!executor.info().custom()) {
+                runs.addAll(new GroupSandbox(Path.of(executor.container().sandbox())).members());
             }
         }
         return runs;
@@ -172,6 +177,7 @@ final class OldSandboxes implements AutoCloseable {
         try {
             FolderRemoval.remove(run);
             Files.deleteIfExists(mark(run));
+            Files.deleteIfExists(GroupSandbox.marker(run));
             look.removed++;
             removeEmptyParents(run);
         } catch (IOException e) {
@@ -216,17 +222,6 @@ final class OldSandboxes implements AutoCloseable {
             LOG.warn("Cannot determine the age of sandbox '{}': {}", run, e.toString());
             look.failed++;
             return false;
-        }
-    }
-
-    private static List<Path> folders(Path parent) throws IOException {
-        try (var entries = Files.list(parent)) {
-            return entries.filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
-                    .toList();
-        } catch (NoSuchFileException none) {
-            return List.of();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.GroupSandbox;
+import io.moorage.agent.daemon.disk.Subdirectories;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.SandboxLayout;
 import io.moorage.api.AgentId;
@@ -13,7 +15,6 @@ import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -81,14 +82,11 @@ final class SandboxFiles {
             return shared.get();
         }
         var runs = Path.of(SandboxLayout.runs(workDirectory.toString(), agentId, frameworkId, taskId));
-        if (!Files.isDirectory(runs, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Unreadable("this agent has no sandbox for task '%s'".formatted(taskId.value()));
-        }
-        try (var all = Files.list(runs)) {
-            return all.filter(run -> Files.isDirectory(run, LinkOption.NOFOLLOW_LINKS))
-                    .max(Comparator.comparingLong(run -> run.toFile().lastModified()))
-                    .orElseThrow(() -> new Unreadable("the sandbox no longer exists"));
-        }
+        var own = Subdirectories.of(runs);
+        var all = own.isEmpty() ? GroupSandbox.search(runs.resolve("../..").normalize(), taskId) : own;
+        return all.stream()
+                .max(Comparator.comparingLong(run -> run.toFile().lastModified()))
+                .orElseThrow(() -> new Unreadable("this agent has no sandbox for task '%s'".formatted(taskId.value())));
     }
 
     private static List<String> steps(String path) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.agent.daemon.http.HostView;
+import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -485,7 +486,8 @@ class AgentTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                SandboxRetention.DEFAULT);
+                SandboxRetention.DEFAULT,
+                ExecutorTimeouts.DEFAULT);
     }
 
     /** The first status of that state; it and all before it are acknowledged. */

@@ -85,6 +85,12 @@ class ExecutorApiTest {
                     .contains("\"executors\":[{\"id\":\"e\"", "TASK_RUNNING")
                     .doesNotContain(token);
             assertThat(agent.call("{\"type\":\"GET_STATE\"}").body()).contains("CUSTOM");
+            try (var newer = RunningAgent.HTTP
+                    .send(request("f", "'type':'SUBSCRIBE','subscribe':{}"), HttpResponse.BodyHandlers.ofInputStream())
+                    .body()) {
+                assertThat(next(newer)).contains("SUBSCRIBED");
+                assertThat(next(stream)).contains("\"type\":\"ERROR\"", "newer subscription");
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.engine.AgentImage;
+import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.DiscoveryInfo;
@@ -68,7 +69,8 @@ final class RunningAgent implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                SandboxRetention.DEFAULT);
+                SandboxRetention.DEFAULT,
+                ExecutorTimeouts.DEFAULT);
         agent = Agent.start(
                 settings,
                 List.of(containers),

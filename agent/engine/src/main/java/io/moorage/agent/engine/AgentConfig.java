@@ -16,7 +16,12 @@ import java.util.TreeMap;
  * @param tasksMax how many tasks it knows at once, ended ones with unacknowledged updates included
  */
 public record AgentConfig(
-        AgentInfo info, String workDir, SortedMap<String, String> environment, Duration killGracePeriod, int tasksMax) {
+        AgentInfo info,
+        String workDir,
+        SortedMap<String, String> environment,
+        Duration killGracePeriod,
+        int tasksMax,
+        ExecutorTimeouts executors) {
     public static final Duration KILL_GRACE_PERIOD_DEFAULT = Duration.ofSeconds(3);
     public static final int TASKS_MAX_DEFAULT = 10_000;
 
@@ -28,6 +33,7 @@ public record AgentConfig(
     }
 
     public static AgentConfig of(AgentInfo info, String workDir) {
-        return new AgentConfig(info, workDir, new TreeMap<>(), KILL_GRACE_PERIOD_DEFAULT, TASKS_MAX_DEFAULT);
+        return new AgentConfig(
+                info, workDir, new TreeMap<>(), KILL_GRACE_PERIOD_DEFAULT, TASKS_MAX_DEFAULT, ExecutorTimeouts.DEFAULT);
     }
 }

@@ -1,12 +1,11 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.Blob;
-import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
-import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +24,13 @@ public final class AgentEngine {
     private final Conversions conversions;
     private final Launches launches;
     private final Kills kills;
-    private final TaskGroups groups;
+
     private final ExecutorTasks executorTasks;
     private final ExecutorLifecycle executors;
     private final ExecutorCalls executorCalls;
     private final Leaving leaving;
     private final Frameworks frameworks;
-    private final Containers containers;
+    private final CheckResults checks;
     private AgentImage image;
     private Optional<String> bootId = Optional.empty();
 
@@ -45,15 +44,14 @@ public final class AgentEngine {
         this.image = image;
         session = new Session(config);
         conversions = new Conversions(config);
-        executorTasks = new ExecutorTasks(streams, session);
-        executors = new ExecutorLifecycle(timers, session, executorTasks);
+        executorTasks = new ExecutorTasks(config.executors(), timers, streams, session);
+        executors = new ExecutorLifecycle(config, timers, streams, session, executorTasks);
         executorCalls = new ExecutorCalls(session, executorTasks, executors);
-        launches = new Launches(config, streams, ended, executorTasks);
-        kills = new Kills(config, timers, streams, session, executors);
-        groups = new TaskGroups(kills, executors);
+        launches = new Launches(config, streams, ended, executorTasks, executors);
+        kills = new Kills(config, streams, session, executorTasks, executors);
         leaving = new Leaving(kills);
-        frameworks = new Frameworks(streams, kills, ended, executors);
-        containers = new Containers(timers, streams, kills, frameworks);
+        frameworks = new Frameworks(streams, ended, executors);
+        checks = new CheckResults(streams, session, executors);
     }
 
     /**
@@ -75,11 +73,12 @@ public final class AgentEngine {
             case AgentInput.LinkClosed closed -> linkClosed(closed.linkId());
             case AgentInput.FromMaster said -> fromMaster(turn, said);
             case AgentInput.Container event -> {
-                containerEvent(turn, event.event());
+                executors.on(turn, event.event());
+                frameworks.finishAll(turn, session);
                 leaving.stopAtLast(turn);
             }
-            case AgentInput.HealthChanged changed -> containers.health(turn, session, changed);
-            case AgentInput.Checked checked -> containers.checked(turn, session, checked);
+            case AgentInput.HealthChanged changed -> checks.health(turn, changed);
+            case AgentInput.Checked checked -> checks.checked(turn, checked);
             case AgentInput.DiskExceeded exceeded -> diskExceeded(turn, exceeded);
             case AgentInput.FromExecutor from -> executorCalls.handle(turn, from.containerId(), from.call());
             case AgentInput.RuntimesChanged changed -> {
@@ -119,28 +118,21 @@ public final class AgentEngine {
             turn.journal(new JournalRecord.ResourcesStated(turn.image().agentVersion() + 1, resources));
         }
         if (!turn.image().bootId().equals(bootId)) {
-            turn.image().heldTasks().filter(HeldTask::live).toList().forEach(held -> gone(turn, held));
+            turn.image()
+                    .heldTasks()
+                    .filter(HeldTask::live)
+                    .toList()
+                    .forEach(held -> streams.queue(turn, session, held, Statuses.gone(turn, held)));
             turn.image()
                     .heldExecutors()
                     .forEach(executor -> turn.journal(new JournalRecord.ExecutorEnded(executor.containerId())));
+            // Last, so that a crash before this point repeats the rest.
             turn.journal(new JournalRecord.BootSeen(newBootId));
         }
+        executorTasks.resume(turn);
+        frameworks.finishAll(turn, session);
         executors.resume(turn);
-        for (var frameworkId : List.copyOf(turn.image().shuttingDown())) {
-            frameworks.finish(turn, session, frameworkId);
-        }
-        kills.resume(turn);
-        turn.order(new AgentOutput.Recover(turn.image().runningContainers()));
-        groups.resume(turn);
         leaving.resume(turn);
-    }
-
-    /** Each task gets its end before the new boot is noted: a crash in between goes on where this stopped. */
-    private void gone(Turn turn, HeldTask held) {
-        turn.journal(
-                turn.image().abandoned(held.key())
-                        ? new JournalRecord.ContainerEnded(held.frameworkId(), held.taskId(), new ExitStatus.Unknown())
-                        : new JournalRecord.StatusQueued(held.frameworkId(), Statuses.gone(turn, held)));
     }
 
     private void linkOpened(Turn turn, long linkId) {
@@ -176,10 +168,10 @@ public final class AgentEngine {
             case ToAgent.Drain drain -> leaving.drain(turn, drain);
             case ToAgent.MarkedGone gone -> leaving.markedGone(turn, session, gone);
             case ToAgent.Launch launch -> launches.launch(turn, session, launch);
-            case ToAgent.ShutdownExecutor shutdown -> {
-                executors.shutdown(turn, shutdown.executor(), Optional.empty());
-                turn.image().executor(shutdown.executor()).ifPresent(executor -> groups.settleExecutor(turn, executor));
-            }
+            case ToAgent.ShutdownExecutor shutdown ->
+                turn.image()
+                        .executor(shutdown.executor())
+                        .ifPresent(executor -> executors.stop(turn, executor.containerId(), Optional.empty()));
             case ToAgent.MessageExecutor message ->
                 turn.image()
                         .executor(message.executor())
@@ -220,37 +212,19 @@ public final class AgentEngine {
 
     private void deadline(Turn turn) {
         for (var timer = timers.take(turn.now()); timer.isPresent(); timer = timers.take(turn.now())) {
-            var key = timer.orElseThrow().key();
-            switch (timer.orElseThrow().purpose()) {
-                case EXECUTOR -> executors.timerFired(turn, key);
-                case RESEND -> streams.resend(turn, session, key);
-                case KILL -> kills.overdue(turn, key);
-                case TIME -> kills.outOfTime(turn, key);
+            switch (timer.orElseThrow()) {
+                case Timers.Resend due -> streams.resend(turn, session, due.task());
+                case Timers.Completion due -> kills.outOfTime(turn, due.task());
+                case Timers.Sigkill due -> executors.sigkill(turn, due.container());
+                case Timers.Subscription due -> executorCalls.subscriptionTimedOut(turn, due.container());
+                case Timers.Shrink due -> executorTasks.resize(turn, due.container());
             }
         }
     }
 
-    private void containerEvent(Turn turn, ContainerEvent event) {
-        var executor = turn.image().executors().get(event.containerId());
-        if (executor == null) {
-            var held = Optional.ofNullable(turn.image().containers().get(event.containerId()));
-            containers.on(turn, session, event);
-            held.ifPresent(before -> groups.settle(turn, before));
-            return;
-        }
-        executors.on(turn, executor, event);
-        if (turn.image().shuttingDown().contains(executor.key().frameworkId())) {
-            frameworks.finish(turn, session, executor.key().frameworkId());
-        }
-    }
-
+    /** Kills without a grace period, during which the container would keep writing. */
     private void diskExceeded(Turn turn, AgentInput.DiskExceeded exceeded) {
-        var executor = turn.image().executors().get(exceeded.containerId());
-        if (executor == null) {
-            containers.diskExceeded(turn, exceeded);
-        } else {
-            executors.destroy(
-                    turn, executor, StatusReason.CONTAINER_LIMITATION_DISK, "was killed. " + exceeded.message());
-        }
+        var violation = new Termination.Violation(StatusReason.CONTAINER_LIMITATION_DISK, exceeded.message());
+        executors.destroy(turn, exceeded.containerId(), violation, Duration.ZERO);
     }
 }

@@ -174,7 +174,7 @@ public record AgentImage(
                                 .flatMap(held -> held.container().stream()),
                         heldExecutors().stream()
                                 .filter(executor -> executor.info().custom())
-                                .map(HeldExecutor::grown))
+                                .map(HeldExecutor::sized))
                 .toList();
     }
 }

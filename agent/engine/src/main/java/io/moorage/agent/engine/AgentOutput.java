@@ -63,9 +63,6 @@ public sealed interface AgentOutput {
     /** Sends an event to the executor in the container. */
     record ToExecutor(ContainerId containerId, ExecutorEvent event) implements AgentOutput {}
 
-    /** Raises the limits of an executor's container. Later events for the executor must wait for that. */
-    record Grow(ContainerConfig config) implements AgentOutput {}
-
-    /** Creates a directory that the next container mounts, unless it exists. */
-    record CreateDirectory(String path) implements AgentOutput {}
+    /** Changes the limits of an executor's container. Later events for the executor must wait for that. */
+    record Resize(ContainerConfig config) implements AgentOutput {}
 }

@@ -1,6 +1,7 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -9,10 +10,13 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerConfig.MountedVolume;
 import io.moorage.link.ToAgent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Describes new containers: their sandbox, volumes and environment. */
 final class ContainerConfigs {
@@ -41,48 +45,79 @@ final class ContainerConfigs {
                 .framework()
                 .map(framework -> framework.profile().checkpoint())
                 .orElse(true);
-        long graceMillis = HeldExecutor.gracePeriod(info).toMillis();
+        var timeouts = config.executors();
         var environment = new TreeMap<>(container.environment());
         environment.remove("MESOS_TASK_ID");
         environment.put("MESOS_EXECUTOR_ID", info.executorId().value());
         environment.put("MESOS_SLAVE_ID", first.agentId().value());
         environment.put("MESOS_DIRECTORY", container.sandbox());
-        environment.put(
-                "MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD",
-                graceMillis % 1000 == 0 ? graceMillis / 1000 + "secs" : graceMillis + "ms");
+        environment.put("MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD", duration(timeouts.gracePeriod(info)));
         environment.put("MESOS_HTTP_COMMAND_EXECUTOR", "0");
         environment.put("LIBPROCESS_PORT", "0");
         environment.put("MESOS_CHECKPOINT", checkpoint ? "1" : "0");
         if (checkpoint) {
-            environment.put("MESOS_RECOVERY_TIMEOUT", "15mins");
-            environment.put("MESOS_SUBSCRIPTION_BACKOFF_MAX", "2secs");
+            environment.put("MESOS_RECOVERY_TIMEOUT", duration(timeouts.recovery()));
+            environment.put("MESOS_SUBSCRIPTION_BACKOFF_MAX", duration(timeouts.backoffMax()));
         }
         environment.putAll(info.command().environment());
         return container.withEnvironment(environment);
     }
 
-    /** Returns the container of a task of the built-in executor, and orders its shared directories. */
-    ContainerConfig ofMember(Turn turn, HeldExecutor executor, TaskInfo task) {
-        var own = ofTask(turn, executor.key().frameworkId(), task);
+    /** Formats a duration as a whole number with one of Mesos' units. */
+    private static String duration(Duration time) {
+        if (time.toMillisPart() != 0) {
+            return time.toMillis() + "ms";
+        }
+        return time.toSecondsPart() == 0 ? time.toMinutes() + "mins" : time.toSeconds() + "secs";
+    }
+
+    /** Returns the containers of a task group, nested in that of their built-in executor. */
+    List<ContainerConfig> ofGroup(Turn turn, HeldExecutor executor, List<TaskInfo> tasks) {
+        var ports = Stream.concat(
+                        executor.info().container().stream(), tasks.stream().flatMap(task -> task.container().stream()))
+                .flatMap(container -> container.portMappings().stream())
+                .distinct()
+                .toList();
+        var parent = new ContainerConfig.Parent(
+                executor.containerId(), executor.container().sandbox(), ports);
+        return tasks.stream()
+                .map(task -> ofMember(turn, executor, parent, task))
+                .toList();
+    }
+
+    private ContainerConfig ofMember(Turn turn, HeldExecutor executor, ContainerConfig.Parent parent, TaskInfo task) {
+        var frameworkId = executor.key().frameworkId();
+        var containerId = new ContainerId(turn.entropy().uuid());
+        var sandbox = "%s/%s/%s".formatted(parent.sandbox(), SandboxLayout.NESTED, containerId.value());
         var persistent = volumes(task.with(executor.info().resources()));
-        var volumes = new ArrayList<>(own.volumes());
+        var volumes = new ArrayList<>(volumes(task));
         for (var shared : task.sharedDirectories()) {
-            var volume = persistent.stream()
+            var path = persistent.stream()
                     .filter(one -> one.containerPath().equals(shared.name()))
                     .map(MountedVolume::hostPath)
-                    .findFirst();
-            var path = volume.orElse(executor.container().sandbox() + "/" + shared.name());
-            if (volume.isEmpty()) {
-                turn.order(new AgentOutput.CreateDirectory(path));
-            }
+                    .findFirst()
+                    .orElse(parent.sandbox() + "/" + shared.name());
             volumes.add(new MountedVolume(path, shared.containerPath()));
         }
-        var environment = new TreeMap<>(own.environment());
+        var environment = environment(turn, frameworkId, task, sandbox);
         environment.putIfAbsent(
                 "MESOS_EXECUTOR_ID", executor.info().executorId().value());
-        environment.putIfAbsent("MESOS_CONTAINER_IP", turn.ip());
+        // The address in a private network is not known before the launch.
+        if (Stream.of(executor.info().container(), task.container())
+                .flatMap(Optional::stream)
+                .allMatch(info -> info.network() == ContainerInfo.Network.HOST
+                        && info.networks().isEmpty())) {
+            environment.putIfAbsent("MESOS_CONTAINER_IP", turn.ip());
+        }
         return new ContainerConfig(
-                own.containerId(), own.frameworkId(), task, own.sandbox(), volumes, environment, own.token());
+                containerId,
+                frameworkId,
+                task,
+                sandbox,
+                volumes,
+                environment,
+                turn.entropy().token(),
+                Optional.of(parent));
     }
 
     ContainerConfig ofTask(Turn turn, FrameworkId frameworkId, TaskInfo task) {

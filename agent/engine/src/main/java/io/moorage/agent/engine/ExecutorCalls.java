@@ -6,6 +6,7 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.link.ToMaster;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,9 @@ final class ExecutorCalls {
     static final int CALLS_PER_SECOND_MAX = 5_000;
 
     static final long BYTES_PER_SECOND_MAX = 32L << 20;
+
+    /** The time between ERROR and SIGKILL, in which the executor can log the error. */
+    static final Duration ERROR_GRACE_PERIOD = Duration.ofSeconds(1);
 
     private record Traffic(int calls, long bytes) {
         Traffic plus(Traffic other) {
@@ -38,10 +42,7 @@ final class ExecutorCalls {
 
     void handle(Turn turn, ContainerId id, ExecutorCall call) {
         var executor = turn.image().executors().get(id);
-        if (executor == null
-                || executor.stop()
-                        .filter(stop -> !stop.deadline().isAfter(turn.now()))
-                        .isPresent()) {
+        if (executor == null || lifecycle.isDestroying(id)) {
             return;
         }
         switch (call) {
@@ -53,11 +54,28 @@ final class ExecutorCalls {
                 }
             }
             case ExecutorCall.Disconnected closed -> {
-                if (tasks.disconnect(executor)) {
-                    lifecycle.awaitSubscription(turn, executor);
+                if (tasks.isConnected(executor)) {
+                    tasks.disconnect(executor);
+                    tasks.awaitSubscription(turn, executor);
                 }
             }
         }
+    }
+
+    void subscriptionTimedOut(Turn turn, ContainerId id) {
+        var executor = turn.image().executors().get(id);
+        if (executor == null || executor.killDeadline().isPresent()) {
+            return;
+        }
+        long seconds = tasks.subscriptionTimeout(executor).toSeconds();
+        var violation = executor.subscribed()
+                ? new Termination.Violation(
+                        StatusReason.EXECUTOR_REREGISTRATION_TIMEOUT,
+                        "It did not reconnect within %d s.".formatted(seconds))
+                : new Termination.Violation(
+                        StatusReason.EXECUTOR_REGISTRATION_TIMEOUT,
+                        "It did not subscribe within %d s. Check its stderr.".formatted(seconds));
+        lifecycle.destroy(turn, id, violation, Duration.ZERO);
     }
 
     private void subscribe(Turn turn, HeldExecutor executor, ExecutorCall.Subscribe call) {
@@ -70,7 +88,7 @@ final class ExecutorCalls {
         tasks.connect(executor);
         tasks.send(turn, executor, new ExecutorEvent.Subscribed());
         call.updates().forEach(status -> handle(turn, executor.containerId(), new ExecutorCall.Update(status)));
-        if (executor.stop().isPresent()) {
+        if (executor.killDeadline().isPresent()) {
             tasks.send(turn, executor, new ExecutorEvent.Shutdown());
         } else if (tasks.isConnected(executor)) {
             tasks.reconcile(turn, executor, Set.copyOf(call.tasks()));
@@ -81,11 +99,11 @@ final class ExecutorCalls {
         var task =
                 turn.image().task(executor.key().frameworkId(), status.taskId()).filter(HeldTask::live);
         if (task.isPresent() && !task.get().executorKey().equals(Optional.of(executor.key()))) {
-            lifecycle.destroy(
+            reject(
                     turn,
                     executor,
                     StatusReason.EXECUTOR_TERMINATED,
-                    "was killed because it reported task '%s', which it does not run."
+                    "It reported task '%s', which it does not run."
                             .formatted(status.taskId().value()));
             return;
         }
@@ -119,12 +137,18 @@ final class ExecutorCalls {
         if (total.calls() <= CALLS_PER_SECOND_MAX && total.bytes() <= BYTES_PER_SECOND_MAX) {
             return true;
         }
-        lifecycle.destroy(
+        reject(
                 turn,
                 executor,
                 StatusReason.CONTAINER_LIMITATION,
-                "was killed because it sent more than %d calls or %d MiB in one second."
+                "It sent more than %d calls or %d MiB in one second."
                         .formatted(CALLS_PER_SECOND_MAX, BYTES_PER_SECOND_MAX >> 20));
         return false;
+    }
+
+    private void reject(Turn turn, HeldExecutor executor, StatusReason reason, String message) {
+        tasks.send(turn, executor, new ExecutorEvent.Rejected("The agent is killing this executor. " + message));
+        tasks.disconnect(executor);
+        lifecycle.destroy(turn, executor.containerId(), new Termination.Violation(reason, message), ERROR_GRACE_PERIOD);
     }
 }

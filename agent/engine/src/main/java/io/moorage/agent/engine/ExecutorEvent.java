@@ -34,4 +34,7 @@ public sealed interface ExecutorEvent {
 
     /** The executor must kill its tasks and exit. */
     record Shutdown() implements ExecutorEvent {}
+
+    /** The ERROR event: the agent no longer serves this subscription, and the executor should exit. */
+    record Rejected(String message) implements ExecutorEvent {}
 }

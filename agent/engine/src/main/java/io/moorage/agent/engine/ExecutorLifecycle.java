@@ -1,183 +1,158 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
-import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
-import io.moorage.api.StatusReason;
-import io.moorage.api.TaskId;
-import io.moorage.api.TaskKey;
+import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.ContainerEvent;
-import io.moorage.link.ToMaster;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
-/** Follows each executor from its start to its exit, and enforces its deadlines. */
+/**
+ * The lifecycle of every container, whether it runs a command task, a custom executor or a task group.
+ *
+ * <pre>
+ * launched -> started -> stopping (grace period) -> SIGKILL, repeated -> terminated -> removed
+ * </pre>
+ */
 final class ExecutorLifecycle {
-    static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(1);
-    static final Duration REREGISTRATION_TIMEOUT = Duration.ofMinutes(1);
+    static final Duration SIGKILL_AGAIN = Duration.ofSeconds(10);
 
+    private final AgentConfig config;
     private final Timers timers;
+    private final Streams streams;
     private final Session session;
-    private final ExecutorTasks tasks;
+    private final ExecutorTasks connections;
 
-    ExecutorLifecycle(Timers timers, Session session, ExecutorTasks tasks) {
+    /** Why containers are being destroyed. Not journalled, so that a kill for disk usage needs no disk space. */
+    private final Map<ContainerId, Termination.Violation> violations = new HashMap<>();
+
+    ExecutorLifecycle(AgentConfig config, Timers timers, Streams streams, Session session, ExecutorTasks connections) {
+        this.config = config;
         this.timers = timers;
+        this.streams = streams;
         this.session = session;
-        this.tasks = tasks;
+        this.connections = connections;
     }
 
-    /** Restores the deadlines after a restart, and fails tasks whose executor a damaged journal has lost. */
+    Optional<Executor> find(Turn turn, ContainerId id) {
+        var task = turn.image().containers().get(id);
+        return task != null
+                ? Optional.of(new CommandExecutor(task, timers, streams, session))
+                : Optional.ofNullable(turn.image().executors().get(id))
+                        .map(held -> new DeclaredExecutor(held, connections, session));
+    }
+
+    /** Adopts the containers of the agent's previous run, and completes what its exit interrupted. */
     void resume(Turn turn) {
-        for (var executor : turn.image().heldExecutors()) {
-            tasks.recover(turn, executor);
-            executor.stop().ifPresent(stop -> setTimer(executor, stop.deadline()));
+        var running = turn.image().runningContainers();
+        for (var container : running) {
+            var id = container.containerId();
+            find(turn, id).flatMap(Executor::killDeadline).ifPresent(at -> timers.set(new Timers.Sigkill(id), at));
         }
-        for (var held : turn.image()
+        turn.order(new AgentOutput.Recover(running));
+        turn.image()
                 .heldTasks()
-                .filter(HeldTask::live)
-                .filter(HeldTask::hosted)
-                .toList()) {
-            if (held.executorKey().flatMap(turn.image()::executor).isEmpty()) {
-                tasks.orphan(
-                        turn,
-                        held,
-                        StatusReason.EXECUTOR_TERMINATED,
-                        "The agent has no record of the task's executor.");
-            }
-        }
+                .filter(held -> !held.live() && !held.hosted())
+                .toList()
+                .forEach(held -> stopGroupUnlessFinished(turn, held));
+        turn.image().heldExecutors().forEach(held -> followNested(turn, held.containerId()));
     }
 
-    void on(Turn turn, HeldExecutor executor, ContainerEvent event) {
+    void on(Turn turn, ContainerEvent event) {
+        var id = event.containerId();
+        var executor = find(turn, id);
         switch (event) {
-            case ContainerEvent.Progress progress -> {}
-            case ContainerEvent.Started started -> {
-                turn.journal(new JournalRecord.ExecutorHeld(executor.started(started.pid(), started.ip())));
-                awaitSubscription(turn, executor);
-            }
-            case ContainerEvent.Exited exited ->
-                ended(
-                        turn,
-                        executor,
-                        exited.exit(),
-                        exited.exit() instanceof ExitStatus.OutOfMemory
-                                ? StatusReason.CONTAINER_LIMITATION_MEMORY
-                                : StatusReason.EXECUTOR_TERMINATED,
-                        describe(exited.exit()));
+            case ContainerEvent.Progress progress ->
+                executor.ifPresent(known -> known.progressed(turn, progress.message()));
+            case ContainerEvent.Started started ->
+                executor.ifPresentOrElse(
+                        known -> known.started(turn, started),
+                        () -> turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL)));
+            case ContainerEvent.Exited exited -> terminated(turn, id, exited.exit(), exited.message(), true);
             case ContainerEvent.Failed failed ->
-                ended(
-                        turn,
-                        executor,
-                        new ExitStatus.Unknown(),
-                        StatusReason.CONTAINER_LAUNCH_FAILED,
-                        "failed to start: " + failed.sentence());
+                terminated(turn, id, new ExitStatus.Unknown(), failed.sentence(), false);
         }
     }
 
-    void awaitSubscription(Turn turn, HeldExecutor executor) {
-        if (executor.stop().isEmpty() && !tasks.isConnected(executor)) {
-            setTimer(executor, turn.now().plus(executor.subscribed() ? REREGISTRATION_TIMEOUT : REGISTRATION_TIMEOUT));
-        }
+    /** Asks an executor to exit within {@code gracePeriod}, or its default. Asking again can only shorten the time. */
+    void stop(Turn turn, ContainerId id, Optional<Duration> gracePeriod) {
+        find(turn, id).ifPresent(executor -> {
+            var grace = gracePeriod.orElseGet(() -> executor.gracePeriod(config));
+            var deadline = grace.isNegative()
+                    ? turn.now()
+                    : turn.now().plus(ExecutorTimeouts.atMost(grace, ExecutorTimeouts.MAX));
+            var before = executor.killDeadline();
+            if (before.isPresent() && (gracePeriod.isEmpty() || !deadline.isBefore(before.get()))) {
+                return;
+            }
+            turn.journal(executor.stopping(deadline));
+            timers.setNoLaterThan(new Timers.Sigkill(id), deadline);
+            if (before.isEmpty()) {
+                executor.requestStop(turn);
+                followNested(turn, id);
+            }
+        });
     }
 
-    void timerFired(Turn turn, TaskKey key) {
-        var executor = turn.image().executors().get(new ContainerId(key.taskId().value()));
-        if (executor == null) {
+    /** Kills a container after {@code delay}, without asking it to exit. Its tasks fail with the violation. */
+    void destroy(Turn turn, ContainerId id, Termination.Violation violation, Duration delay) {
+        if (!turn.image().runs(id)) {
             return;
         }
-        if (executor.stop().isPresent()) {
-            sigkill(turn, executor);
-        } else if (!executor.subscribed()) {
-            destroy(
-                    turn,
-                    executor,
-                    StatusReason.EXECUTOR_REGISTRATION_TIMEOUT,
-                    "did not subscribe within %d s. Check its stderr.".formatted(REGISTRATION_TIMEOUT.toSeconds()));
-        } else if (!tasks.isConnected(executor)) {
-            destroy(
-                    turn,
-                    executor,
-                    StatusReason.EXECUTOR_REREGISTRATION_TIMEOUT,
-                    "did not reconnect within %d s.".formatted(REREGISTRATION_TIMEOUT.toSeconds()));
+        violations.putIfAbsent(id, violation);
+        if (delay.isZero()) {
+            sigkill(turn, id);
+        } else {
+            timers.setNoLaterThan(new Timers.Sigkill(id), turn.now().plus(delay));
         }
     }
 
-    /** Kills one task. An executor that loses all tasks before it subscribes is shut down. */
-    void kill(Turn turn, HeldTask held, Optional<Duration> gracePeriod) {
-        var key = held.executorKey().orElseThrow();
-        turn.image().executor(key).ifPresent(executor -> {
-            tasks.kill(turn, executor, held, gracePeriod);
-            if (!executor.subscribed() && turn.image().tasksOf(executor).isEmpty()) {
-                shutdown(turn, key, Optional.empty());
-            }
-        });
+    boolean isDestroying(ContainerId id) {
+        return violations.containsKey(id);
     }
 
-    /** Sends SHUTDOWN, and SIGKILL after the executor's grace period or {@code graceMax}, whichever is shorter. */
-    void shutdown(Turn turn, ExecutorKey key, Optional<Duration> graceMax) {
-        turn.image().executor(key).ifPresent(executor -> {
-            var own = HeldExecutor.gracePeriod(executor.info());
-            var deadline = turn.now()
-                    .plus(graceMax.filter(max -> max.compareTo(own) < 0).orElse(own));
-            if (executor.stop()
-                    .filter(stop -> !stop.deadline().isAfter(deadline))
-                    .isEmpty()) {
-                turn.journal(new JournalRecord.ExecutorHeld(executor.stopping(
-                        new HeldExecutor.Stop(deadline, StatusReason.EXECUTOR_TERMINATED, "was shut down."))));
-                setTimer(executor, deadline);
-                tasks.send(turn, executor, new ExecutorEvent.Shutdown());
-            }
-        });
-    }
-
-    /** Kills an executor at once. {@code cause} completes the message "Executor 'id' ..." that its tasks get. */
-    void destroy(Turn turn, HeldExecutor executor, StatusReason reason, String cause) {
-        turn.journal(
-                new JournalRecord.ExecutorHeld(executor.stopping(new HeldExecutor.Stop(turn.now(), reason, cause))));
-        tasks.disconnect(executor);
-        sigkill(turn, executor);
-    }
-
-    private void sigkill(Turn turn, HeldExecutor executor) {
-        if (executor.info().custom()) {
-            turn.order(new AgentOutput.Signal(executor.containerId(), SignalNames.SIGKILL));
+    /** Sends SIGKILL now, and again until the container has terminated. */
+    void sigkill(Turn turn, ContainerId id) {
+        if (find(turn, id).filter(Executor::hasProcess).isPresent()) {
+            turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL));
+            timers.set(new Timers.Sigkill(id), turn.now().plus(SIGKILL_AGAIN));
         }
-        setTimer(executor, turn.now().plus(Kills.SIGKILL_AGAIN));
     }
 
-    /** Removes a built-in executor whose last task has terminated. */
-    void complete(Turn turn, HeldExecutor executor) {
-        ended(turn, executor, new ExitStatus.Exited(0), StatusReason.EXECUTOR_TERMINATED, "has no tasks left.");
+    private void terminated(Turn turn, ContainerId id, ExitStatus exit, String message, boolean started) {
+        var task = turn.image().containers().get(id);
+        var termination = new Termination(exit, message, started, Optional.ofNullable(violations.remove(id)));
+        timers.cancel(new Timers.Sigkill(id));
+        find(turn, id).ifPresent(executor -> executor.terminated(turn, termination));
+        turn.order(new AgentOutput.Remove(id));
+        if (task != null) {
+            stopGroupUnlessFinished(turn, task);
+            task.executorKey()
+                    .flatMap(turn.image()::executor)
+                    .ifPresent(parent -> followNested(turn, parent.containerId()));
+        }
     }
 
-    private void ended(Turn turn, HeldExecutor executor, ExitStatus exit, StatusReason reason, String cause) {
-        var stop = executor.stop().orElseGet(() -> new HeldExecutor.Stop(turn.now(), reason, cause));
-        var message = "Executor '%s' %s".formatted(executor.info().executorId().value(), stop.message());
-        turn.image().tasksOf(executor).forEach(held -> tasks.orphan(turn, held, stop.reason(), message));
-        tasks.disconnect(executor);
-        timers.cancel(Timers.Purpose.EXECUTOR, timerKey(executor));
-        turn.journal(new JournalRecord.ExecutorEnded(executor.containerId()));
-        turn.note(message);
-        turn.order(new AgentOutput.Remove(executor.containerId()));
-        session.correct(turn, new ToMaster.ExecutorExited(executor.key(), exit));
+    private void stopGroupUnlessFinished(Turn turn, HeldTask terminated) {
+        if (turn.image()
+                .task(terminated.key())
+                .filter(held -> held.state() == TaskState.TASK_FINISHED)
+                .isEmpty()) {
+            TaskGroups.members(turn, terminated).forEach(member -> stop(turn, member.containerId(), Optional.empty()));
+        }
     }
 
-    private static String describe(ExitStatus exit) {
-        return switch (exit) {
-            case ExitStatus.Exited exited -> "exited with status %d.".formatted(exited.code());
-            case ExitStatus.Signalled signalled ->
-                "terminated with signal %s.".formatted(SignalNames.of(signalled.signal()));
-            case ExitStatus.OutOfMemory killed -> "exceeded its memory limit.";
-            case ExitStatus.Unknown unknown -> "terminated; its exit status is unknown.";
-        };
-    }
-
-    private void setTimer(HeldExecutor executor, Instant at) {
-        timers.set(Timers.Purpose.EXECUTOR, timerKey(executor), at);
-    }
-
-    private static TaskKey timerKey(HeldExecutor executor) {
-        return new TaskKey(
-                executor.key().frameworkId(), new TaskId(executor.containerId().value()));
+    /** An executor without a process passes a stop on to its nested containers, and exits with the last of them. */
+    private void followNested(Turn turn, ContainerId id) {
+        find(turn, id).filter(executor -> !executor.hasProcess()).ifPresent(parent -> {
+            var members = parent.tasks(turn);
+            if (members.isEmpty()) {
+                terminated(turn, id, new ExitStatus.Exited(0), "", true);
+            } else if (parent.killDeadline().isPresent()) {
+                members.forEach(member -> stop(turn, member.containerId(), Optional.empty()));
+            }
+        });
     }
 }

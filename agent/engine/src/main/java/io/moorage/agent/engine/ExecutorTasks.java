@@ -1,7 +1,6 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
-import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
@@ -9,16 +8,23 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /** Delivers tasks and kills to custom executors, and records the statuses of their tasks. */
 final class ExecutorTasks {
+    /** Limits are lowered at most this often, so that short tasks do not each cost two calls to the runtime. */
+    static final Duration SHRINK_DELAY = Duration.ofSeconds(1);
+
+    private final ExecutorTimeouts timeouts;
+    private final Timers timers;
     private final Streams streams;
     private final Session session;
     /** The subscribed executors, each with the resources that its container is known to have. */
@@ -26,27 +32,61 @@ final class ExecutorTasks {
     /** The tasks that wait for their executor to subscribe, in launch order. */
     private final Set<TaskKey> queued = new LinkedHashSet<>();
 
-    ExecutorTasks(Streams streams, Session session) {
+    ExecutorTasks(ExecutorTimeouts timeouts, Timers timers, Streams streams, Session session) {
+        this.timeouts = timeouts;
+        this.timers = timers;
         this.streams = streams;
         this.session = session;
     }
 
-    /** Queues the tasks of an executor that had not subscribed before the agent restarted. */
-    void recover(Turn turn, HeldExecutor executor) {
-        if (!executor.subscribed() && executor.info().custom()) {
-            turn.image().tasksOf(executor).forEach(held -> queued.add(held.key()));
+    /** After a restart, queues undelivered tasks and fails those whose executor a damaged journal has lost. */
+    void resume(Turn turn) {
+        for (var held : turn.image()
+                .heldTasks()
+                .filter(task -> task.live() && task.hosted())
+                .toList()) {
+            var executor = turn.image().executors().get(held.containerId());
+            if (executor == null) {
+                orphan(turn, held, StatusReason.EXECUTOR_TERMINATED, "The agent has no record of the task's executor.");
+            } else if (!executor.subscribed()) {
+                queued.add(held.key());
+            }
         }
     }
 
-    void connect(HeldExecutor executor) {
-        connected.put(
-                executor.containerId(),
-                executor.container().task().resources().flattened().scalars());
+    void awaitSubscription(Turn turn, HeldExecutor executor) {
+        if (!isConnected(executor)) {
+            timers.set(
+                    new Timers.Subscription(executor.containerId()), turn.now().plus(subscriptionTimeout(executor)));
+        }
     }
 
-    /** Returns whether the executor was connected. */
-    boolean disconnect(HeldExecutor executor) {
-        return connected.remove(executor.containerId()) != null;
+    Duration subscriptionTimeout(HeldExecutor executor) {
+        return executor.subscribed() ? timeouts.reregistration() : timeouts.registration();
+    }
+
+    void connect(HeldExecutor executor) {
+        timers.cancel(new Timers.Subscription(executor.containerId()));
+        // Only a container that has never been resized has a known size.
+        connected.put(executor.containerId(), executor.subscribed() ? Resources.NONE : size(executor.container()));
+    }
+
+    void disconnect(HeldExecutor executor) {
+        timers.cancel(new Timers.Subscription(executor.containerId()));
+        timers.cancel(new Timers.Shrink(executor.containerId()));
+        connected.remove(executor.containerId());
+    }
+
+    /** Sets the limits of a connected executor's container to what it and its tasks need now. */
+    void resize(Turn turn, ContainerId id) {
+        var container = Objects.requireNonNull(turn.image().executors().get(id)).sized();
+        if (!size(container).equals(connected.put(id, size(container)))) {
+            turn.order(new AgentOutput.Resize(container));
+        }
+    }
+
+    private static Resources size(ContainerConfig container) {
+        return container.task().resources().flattened().scalars();
     }
 
     boolean isConnected(HeldExecutor executor) {
@@ -62,7 +102,11 @@ final class ExecutorTasks {
 
     void launch(Turn turn, HeldExecutor executor, List<TaskInfo> tasks) {
         tasks.forEach(task -> queued.add(new TaskKey(executor.key().frameworkId(), task.taskId())));
-        if (isConnected(executor)) {
+        var size = connected.get(executor.containerId());
+        if (size != null) {
+            if (!size.contains(executor.used().flattened().scalars())) {
+                resize(turn, executor.containerId());
+            }
             deliver(turn, executor);
         }
     }
@@ -82,13 +126,12 @@ final class ExecutorTasks {
                 send(turn, executor, new ExecutorEvent.Kill(held.taskId(), Optional.empty()));
             }
         }
+        resize(turn, executor.containerId());
         deliver(turn, executor);
     }
 
     private void deliver(Turn turn, HeldExecutor executor) {
-        if (!executor.peak().equals(connected.put(executor.containerId(), executor.peak()))) {
-            turn.order(new AgentOutput.Grow(executor.grown()));
-        }
+
         var tasks = queued.stream()
                 .flatMap(key -> turn.image().task(key).stream())
                 .filter(held -> held.executorKey().equals(Optional.of(executor.key())))
@@ -143,10 +186,10 @@ final class ExecutorTasks {
 
     private void store(Turn turn, HeldTask held, TaskStatus status) {
         queued.remove(held.key());
-        if (!turn.image().abandoned(held.key())) {
-            streams.queue(turn, session, held, status);
-        } else if (status.state().terminal()) {
-            turn.journal(new JournalRecord.ContainerEnded(held.frameworkId(), held.taskId(), new ExitStatus.Unknown()));
+        streams.queue(turn, session, held, status);
+        if (status.state().terminal() && connected.containsKey(held.containerId())) {
+            timers.setNoLaterThan(
+                    new Timers.Shrink(held.containerId()), turn.now().plus(SHRINK_DELAY));
         }
     }
 }

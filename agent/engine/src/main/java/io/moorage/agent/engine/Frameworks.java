@@ -7,14 +7,14 @@ import java.util.Optional;
 /** Ends whole frameworks. */
 final class Frameworks {
     private final Streams streams;
-    private final Kills kills;
+
     private final ExecutorLifecycle executors;
     private final EndedTasks ended;
 
-    Frameworks(Streams streams, Kills kills, EndedTasks ended, ExecutorLifecycle executors) {
+    Frameworks(Streams streams, EndedTasks ended, ExecutorLifecycle executors) {
         this.executors = executors;
         this.streams = streams;
-        this.kills = kills;
+
         this.ended = ended;
     }
 
@@ -26,19 +26,23 @@ final class Frameworks {
         for (var held : tasks) {
             streams.forget(held.key());
             ended.add(held.key(), turn.now());
-            if (held.live() && !held.hosted()) {
-                kills.end(turn, held, Optional.empty());
+            if (held.live()) {
+                executors.stop(turn, held.containerId(), Optional.empty());
             }
         }
         turn.image().heldExecutors().stream()
-                .map(HeldExecutor::key)
-                .filter(key -> key.frameworkId().equals(frameworkId))
-                .forEach(key -> executors.shutdown(turn, key, Optional.empty()));
+                .filter(executor -> executor.key().frameworkId().equals(frameworkId))
+                .forEach(executor -> executors.stop(turn, executor.containerId(), Optional.empty()));
         finish(turn, session, frameworkId);
     }
 
+    /** Completes the shutdown of frameworks whose last task has terminated. */
+    void finishAll(Turn turn, Session session) {
+        turn.image().shuttingDown().forEach(frameworkId -> finish(turn, session, frameworkId));
+    }
+
     /** Says so once nothing of the framework is left. */
-    void finish(Turn turn, Session session, FrameworkId frameworkId) {
+    private void finish(Turn turn, Session session, FrameworkId frameworkId) {
         if (turn.image().tasks().containsKey(frameworkId)) {
             return;
         }

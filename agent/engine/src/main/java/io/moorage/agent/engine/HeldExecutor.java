@@ -4,11 +4,12 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.Resources;
-import io.moorage.api.StatusReason;
+import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.LaunchTerms;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param container the container as launched; its {@code task} describes the executor's own program
  * @param pid 0 until the container has started
  * @param subscribed whether it has ever subscribed, and so may have received tasks
+ * @param killDeadline the time of SIGKILL; present once it is shutting down
  * @param used its own resources plus those of its active tasks
  * @param peak the largest amounts that {@code used} has had
  */
@@ -26,14 +28,9 @@ public record HeldExecutor(
         long pid,
         String ip,
         boolean subscribed,
-        Optional<Stop> stop,
+        Optional<Instant> killDeadline,
         Resources used,
         Resources peak) {
-    private static final Duration GRACE_DEFAULT = Duration.ofSeconds(5);
-    private static final Duration GRACE_MAX = Duration.ofDays(365);
-
-    /** When the executor gets SIGKILL, and the cause to report for the tasks that it leaves behind. */
-    public record Stop(Instant deadline, StatusReason reason, String message) {}
 
     static HeldExecutor launched(ContainerConfig container, LaunchTerms terms) {
         var own = container.task().executor().orElseThrow().resources();
@@ -48,11 +45,6 @@ public record HeldExecutor(
                 own.flattened().scalars());
     }
 
-    static Duration gracePeriod(ExecutorInfo info) {
-        var grace = info.shutdownGracePeriod().orElse(GRACE_DEFAULT);
-        return grace.compareTo(GRACE_MAX) > 0 ? GRACE_MAX : grace;
-    }
-
     public ExecutorInfo info() {
         return container.task().executor().orElseThrow();
     }
@@ -65,25 +57,33 @@ public record HeldExecutor(
         return container.containerId();
     }
 
-    /** Returns the container at its current size. It never shrinks: finished tasks leave memory and files behind. */
-    public ContainerConfig grown() {
-        return container.withTask(container.task().with(peak));
+    /**
+     * Returns the container at its current size. Memory and disk stay at their peak: finished tasks leave heap and files
+     * behind, so a lower limit could kill the others.
+     */
+    public ContainerConfig sized() {
+        var size = used.flattened();
+        for (var name : List.of(Resources.MEM, Resources.DISK)) {
+            size = size.plus(
+                    Resources.of(Map.of(name, new Value.Scalar(peak.thousandths(name) - size.thousandths(name)))));
+        }
+        return container.withTask(container.task().with(size));
     }
 
     HeldExecutor started(long newPid, String newIp) {
-        return new HeldExecutor(container, terms, newPid, newIp, subscribed, stop, used, peak);
+        return new HeldExecutor(container, terms, newPid, newIp, subscribed, killDeadline, used, peak);
     }
 
     HeldExecutor asSubscribed() {
-        return new HeldExecutor(container, terms, pid, ip, true, stop, used, peak);
+        return new HeldExecutor(container, terms, pid, ip, true, killDeadline, used, peak);
     }
 
-    HeldExecutor stopping(Stop how) {
-        return new HeldExecutor(container, terms, pid, ip, subscribed, Optional.of(how), used, peak);
+    HeldExecutor killBy(Instant deadline) {
+        return new HeldExecutor(container, terms, pid, ip, subscribed, Optional.of(deadline), used, peak);
     }
 
     HeldExecutor using(Resources now) {
         var larger = peak.plus(now.flattened().scalars().minusUpTo(peak));
-        return new HeldExecutor(container, terms, pid, ip, subscribed, stop, now, larger);
+        return new HeldExecutor(container, terms, pid, ip, subscribed, killDeadline, now, larger);
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
+import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
@@ -12,6 +13,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.LaunchTerms;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -123,6 +125,15 @@ public record HeldTask(
     /** Returns the IDs of the tasks that were launched together with this one; empty outside a group. */
     List<TaskId> group() {
         return task.map(TaskInfo::group).orElse(List.of());
+    }
+
+    /** Returns the container that an accepted task runs in. */
+    ContainerId containerId() {
+        return container.orElseThrow().containerId();
+    }
+
+    Duration gracePeriod(AgentConfig config) {
+        return task.flatMap(TaskInfo::killGracePeriod).orElse(config.killGracePeriod());
     }
 
     TaskKey key() {

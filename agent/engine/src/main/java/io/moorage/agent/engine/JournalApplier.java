@@ -125,7 +125,9 @@ final class JournalApplier {
             draft.containers = containers(image, before, Optional.of(held));
             draft.executors = executors(image, before, Optional.of(held));
             draft.taskCount += before.isPresent() ? 0 : 1;
-            draft.listWeight += weight(Optional.of(held)) - weight(before);
+            if (!before.flatMap(HeldTask::task).equals(held.task())) {
+                draft.listWeight += weight(Optional.of(held)) - weight(before);
+            }
         });
     }
 
@@ -198,6 +200,10 @@ final class JournalApplier {
 
     private static PMap<ContainerId, HeldExecutor> executors(
             AgentImage image, Optional<HeldTask> before, Optional<HeldTask> after) {
+        if (before.filter(HeldTask::live).isPresent()
+                == after.filter(HeldTask::live).isPresent()) {
+            return image.executors();
+        }
         return after.or(() -> before)
                 .flatMap(HeldTask::executorKey)
                 .flatMap(image::executor)

@@ -24,9 +24,16 @@ final class Launches {
     private final Streams streams;
     private final EndedTasks ended;
     private final ExecutorTasks executorTasks;
+    private final ExecutorLifecycle lifecycle;
     private final ContainerConfigs containers;
 
-    Launches(AgentConfig config, Streams streams, EndedTasks ended, ExecutorTasks executorTasks) {
+    Launches(
+            AgentConfig config,
+            Streams streams,
+            EndedTasks ended,
+            ExecutorTasks executorTasks,
+            ExecutorLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.executorTasks = executorTasks;
         containers = new ContainerConfigs(config);
         this.config = config;
@@ -206,7 +213,7 @@ final class Launches {
         });
         var executor = executor(turn, launch, first).orElseThrow();
         if (!executor.info().custom()) {
-            unit.forEach(task -> startContainer(turn, launch, containers.ofMember(turn, executor, task)));
+            containers.ofGroup(turn, executor, unit).forEach(member -> startContainer(turn, launch, member));
             return;
         }
         var shared = executor.container().withEnvironment(new TreeMap<>());
@@ -215,11 +222,12 @@ final class Launches {
     }
 
     /** Rejects a task whose executor has exited since the offer: the master allocated nothing to a new one. */
-    private static Optional<Refusal> executorRefusal(Turn turn, ToAgent.Launch launch, TaskInfo task) {
+    private Optional<Refusal> executorRefusal(Turn turn, ToAgent.Launch launch, TaskInfo task) {
         return task.executor()
                 .filter(info -> !executor(turn, launch, task)
-                        .map(running ->
-                                running.stop().isEmpty() && running.info().equals(info))
+                        .map(running -> running.killDeadline().isEmpty()
+                                && !lifecycle.isDestroying(running.containerId())
+                                && running.info().equals(info))
                         .orElseGet(() -> launch.newExecutors().contains(info.executorId())))
                 .map(info -> new Refusal(
                         StatusReason.EXECUTOR_TERMINATED,

@@ -7,6 +7,9 @@ import io.moorage.api.TaskId;
 
 /** Where sandboxes lie: Mesos' paths, which tools and people know. Ids hold no slash and are no dot paths, so none leads out. */
 public final class SandboxLayout {
+    /** The directory in a task group's sandbox that holds its members' sandboxes, by container ID. */
+    public static final String NESTED = "containers";
+
     private SandboxLayout() {}
 
     /** The directory of all runs of a task. */

@@ -13,6 +13,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ContainerConfig;
 import java.util.Optional;
 
 /** Words the statuses of an agent as Mesos' agent and its command executor do. */
@@ -82,9 +83,9 @@ final class Statuses {
         return with(status, held.healthy(), Optional.of(exit), status.check());
     }
 
-    static TaskStatus diskExceeded(Turn turn, HeldTask held, ExitStatus exit, String message) {
-        var reason = Optional.of(StatusReason.CONTAINER_LIMITATION_DISK);
-        var status = status(turn, held, TaskState.TASK_FAILED, StatusSource.AGENT, reason, message);
+    static TaskStatus destroyed(Turn turn, HeldTask held, ExitStatus exit, Termination.Violation violation) {
+        var reason = Optional.of(violation.reason());
+        var status = status(turn, held, TaskState.TASK_FAILED, StatusSource.AGENT, reason, violation.message());
         return with(status, held.healthy(), Optional.of(exit), status.check());
     }
 
@@ -229,7 +230,8 @@ final class Statuses {
                 .map(config -> new ContainerStatus(
                         config.containerId(),
                         held.ip().isEmpty() ? turn.ip() : held.ip(),
-                        held.pid().orElse(0L)));
+                        held.pid().orElse(0L),
+                        config.parent().map(ContainerConfig.Parent::containerId)));
     }
 
     private static TaskStatus with(

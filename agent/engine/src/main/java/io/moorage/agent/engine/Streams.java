@@ -1,7 +1,7 @@
 package io.moorage.agent.engine;
 
-import io.moorage.agent.engine.Timers.Purpose;
 import io.moorage.api.ExecutorReport;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskStatus;
@@ -34,8 +34,16 @@ final class Streams {
     /**
      * Journals a status at the end of its task's stream, and sends it if nothing is before it. A terminal one sends what is before
      * it once more, for that carries the latest state: the master frees the resources now, not when the framework is done.
+     * The statuses of an abandoned task are dropped, and its terminal one removes it.
      */
     void queue(Turn turn, Session session, HeldTask held, TaskStatus status) {
+        if (turn.image().abandoned(held.key())) {
+            if (status.state().terminal()) {
+                turn.journal(new JournalRecord.ContainerEnded(
+                        held.frameworkId(), held.taskId(), status.exit().orElseGet(ExitStatus.Unknown::new)));
+            }
+            return;
+        }
         turn.journal(new JournalRecord.StatusQueued(held.frameworkId(), status));
         var stream = turn.image().task(held.key());
         boolean isHead = stream.flatMap(HeldTask::head).equals(Optional.of(status));
@@ -119,18 +127,17 @@ final class Streams {
 
     void forget(TaskKey key) {
         intervals.remove(key);
-        timers.cancel(Purpose.RESEND, key);
+        timers.cancel(new Timers.Resend(key));
     }
 
     /** There is nobody to send to. */
     void stop() {
-        intervals.clear();
-        timers.cancelAll(Purpose.RESEND);
+        List.copyOf(intervals.keySet()).forEach(this::forget);
     }
 
     private void repeatAfter(Turn turn, TaskKey key, Duration interval) {
         intervals.put(key, interval);
-        timers.set(Purpose.RESEND, key, turn.now().plus(interval));
+        timers.set(new Timers.Resend(key), turn.now().plus(interval));
     }
 
     private static List<ToMaster.StatusUpdate> update(Turn turn, TaskKey key) {

@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.ContainerId;
 import io.moorage.api.TaskKey;
 import java.time.Instant;
 import java.util.Comparator;
@@ -8,48 +9,52 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** When something is to be done again: at most one timer per purpose and task. Not journalled; a new life sets them anew. */
+/** Pending deadlines. They are not journalled; a restarted agent sets them again. */
 final class Timers {
-    /** What a timer is for. */
-    enum Purpose {
-        /** An executor must have subscribed or exited; the key holds its container ID. */
-        EXECUTOR,
-        RESEND,
-        KILL,
-        /** It has run for as long as it may. */
-        TIME
+    /** What is due. Each timer is set at most once. */
+    sealed interface Timer {}
+
+    /** A task's oldest status must be sent again. */
+    record Resend(TaskKey task) implements Timer {}
+
+    /** A task has reached its maximum completion time. */
+    record Completion(TaskKey task) implements Timer {}
+
+    /** A container must get SIGKILL. */
+    record Sigkill(ContainerId container) implements Timer {}
+
+    /** A custom executor must have subscribed. */
+    record Subscription(ContainerId container) implements Timer {}
+
+    /** A custom executor's limits must be lowered to what its tasks need. */
+    record Shrink(ContainerId container) implements Timer {}
+
+    private record Due(Instant at, long sequence, Timer timer) {}
+
+    private final Map<Timer, Due> byTimer = new HashMap<>();
+    private final TreeSet<Due> due = new TreeSet<>(Comparator.comparing(Due::at).thenComparingLong(Due::sequence));
+    private long sequence;
+
+    void set(Timer timer, Instant at) {
+        cancel(timer);
+        var entry = new Due(at, sequence++, timer);
+        byTimer.put(timer, entry);
+        due.add(entry);
     }
 
-    record Timer(Purpose purpose, TaskKey key) {}
-
-    private record Due(Instant at, Timer timer) {}
-
-    private static final Comparator<Due> ORDER = Comparator.comparing(Due::at)
-            .thenComparing(due -> due.timer().key(), HeldTask.BY_KEY)
-            .thenComparing(due -> due.timer().purpose());
-
-    private final Map<Timer, Instant> byTimer = new HashMap<>();
-    private final TreeSet<Due> due = new TreeSet<>(ORDER);
-
-    void set(Purpose purpose, TaskKey key, Instant at) {
-        cancel(purpose, key);
-        var timer = new Timer(purpose, key);
-        byTimer.put(timer, at);
-        due.add(new Due(at, timer));
-    }
-
-    void cancel(Purpose purpose, TaskKey key) {
-        var timer = new Timer(purpose, key);
-        var at = byTimer.remove(timer);
-        if (at != null) {
-            due.remove(new Due(at, timer));
+    /** Sets a timer unless it is already due earlier. */
+    void setNoLaterThan(Timer timer, Instant at) {
+        var entry = byTimer.get(timer);
+        if (entry == null || entry.at().isAfter(at)) {
+            set(timer, at);
         }
     }
 
-    /** Forgets every timer of that purpose. */
-    void cancelAll(Purpose purpose) {
-        byTimer.keySet().removeIf(timer -> timer.purpose() == purpose);
-        due.removeIf(entry -> entry.timer().purpose() == purpose);
+    void cancel(Timer timer) {
+        var entry = byTimer.remove(timer);
+        if (entry != null) {
+            due.remove(entry);
+        }
     }
 
     Optional<Instant> next() {
@@ -62,7 +67,7 @@ final class Timers {
             return Optional.empty();
         }
         var timer = due.first().timer();
-        cancel(timer.purpose(), timer.key());
+        cancel(timer);
         return Optional.of(timer);
     }
 }

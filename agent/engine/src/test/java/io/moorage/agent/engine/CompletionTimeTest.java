@@ -35,7 +35,7 @@ class CompletionTimeTest {
         // when
         var early = harness.after(MAX.minusMillis(1));
         var late = harness.after(Duration.ofMillis(1));
-        var again = harness.after(Kills.SIGKILL_AGAIN);
+        var again = harness.after(ExecutorLifecycle.SIGKILL_AGAIN);
         harness.exited("t", new ExitStatus.Signalled(9));
 
         // then

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 
 /** One agent's engine with a journal in memory, a clock that stands and a master that the test speaks for. */
 final class EngineHarness {
+    static final ExecutorTimeouts TIMEOUTS = new ExecutorTimeouts(
+            Duration.ofSeconds(20), Duration.ofSeconds(3), Duration.ofSeconds(7), Duration.ofMinutes(2));
     static final ClusterId CLUSTER = new ClusterId("c-1");
     static final AgentId AGENT = new AgentId("c-1-A1");
     static final FrameworkId FRAMEWORK = new FrameworkId("f-1");
@@ -46,7 +48,12 @@ final class EngineHarness {
     static AgentConfig config(Resources resources) {
         var info = new AgentInfo("host-1", "10.0.0.1", 5051, resources, new TreeMap<>(), "0.1");
         return new AgentConfig(
-                info, "/agent-data", new TreeMap<>(Map.of("PATH", "/usr/bin:/bin")), Duration.ofSeconds(3), 100);
+                info,
+                "/agent-data",
+                new TreeMap<>(Map.of("PATH", "/usr/bin:/bin")),
+                Duration.ofSeconds(3),
+                100,
+                TIMEOUTS);
     }
 
     static EngineHarness registered() {
@@ -215,8 +222,8 @@ final class EngineHarness {
             case AgentOutput.UnwatchHealth unwatch -> Stream.of("unwatch");
             case AgentOutput.ToExecutor to ->
                 Stream.of("executor:" + to.event().getClass().getSimpleName());
-            case AgentOutput.Grow grow -> Stream.of("grow");
-            case AgentOutput.CreateDirectory create -> Stream.of("mkdir");
+            case AgentOutput.Resize resize -> Stream.of("resize");
+
             case AgentOutput.Stop stop -> Stream.of("stop");
             case AgentOutput.Note note -> Stream.of("note");
         };

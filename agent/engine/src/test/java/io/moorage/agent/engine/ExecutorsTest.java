@@ -57,8 +57,38 @@ class ExecutorsTest {
 
         // then
         assertThat(told(first)).endsWith("executor:Subscribed executor:Launch");
-        assertThat(told(second)).contains("grow executor:Launch");
+        assertThat(told(second)).contains("resize executor:Launch");
         assertThat(agent.engine.image().executor(KEY).orElseThrow().peak()).isEqualTo(Resources.of(2.5, 320, 0));
+    }
+
+    @Test
+    void shouldLowerCpusButNotMemoryOnceAfterShortTasks() {
+        // given
+        subscribe();
+        agent.launch(task("b"));
+        update("b", TaskState.TASK_FINISHED);
+
+        // when
+        var next = agent.launch(task("c"));
+        update("c", TaskState.TASK_FINISHED);
+        var later = agent.after(ExecutorTasks.SHRINK_DELAY);
+
+        // then
+        assertThat(told(next)).doesNotContain("resize");
+        assertThat(later)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        AgentOutput.Resize.class,
+                        resize -> assertThat(resize.config().task().resources()).isEqualTo(Resources.of(1.5, 320, 0)));
+        assertThat(told(agent.launch(task("d")))).contains("resize executor:Launch");
+    }
+
+    @Test
+    void shouldPassTheConfiguredTimeoutsToTheExecutor() {
+        assertThat(agent.engine.image().executor(KEY).orElseThrow().container().environment())
+                .containsEntry("MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD", "7secs")
+                .containsEntry("MESOS_RECOVERY_TIMEOUT", "2mins")
+                .containsEntry("MESOS_SUBSCRIPTION_BACKOFF_MAX", "1500ms");
     }
 
     @Test
@@ -78,7 +108,7 @@ class ExecutorsTest {
     @Test
     void shouldKillAnExecutorThatNeverSubscribes() {
         // when
-        agent.after(ExecutorLifecycle.REGISTRATION_TIMEOUT);
+        agent.after(EngineHarness.TIMEOUTS.registration());
 
         // then
         assertDestroyed(TaskState.TASK_FAILED, StatusReason.EXECUTOR_REGISTRATION_TIMEOUT, "did not subscribe");
@@ -91,7 +121,7 @@ class ExecutorsTest {
         restart();
 
         // when
-        agent.after(ExecutorLifecycle.REREGISTRATION_TIMEOUT);
+        agent.after(EngineHarness.TIMEOUTS.reregistration());
 
         // then
         assertDestroyed(TaskState.TASK_GONE, StatusReason.EXECUTOR_REREGISTRATION_TIMEOUT, "did not reconnect");
@@ -103,9 +133,11 @@ class ExecutorsTest {
         subscribe();
 
         // when
-        update("other", TaskState.TASK_FAILED);
+        var outputs = update("other", TaskState.TASK_FAILED);
+        agent.after(ExecutorCalls.ERROR_GRACE_PERIOD);
 
         // then
+        assertThat(told(outputs)).isEqualTo("executor:Rejected");
         assertDestroyed(TaskState.TASK_FAILED, StatusReason.EXECUTOR_TERMINATED, "reported task 'other'");
     }
 
@@ -118,6 +150,7 @@ class ExecutorsTest {
         for (int i = 0; i < ExecutorCalls.CALLS_PER_SECOND_MAX; i++) {
             call(new ExecutorCall.Message(Blob.EMPTY));
         }
+        agent.after(ExecutorCalls.ERROR_GRACE_PERIOD);
 
         // then
         assertDestroyed(TaskState.TASK_FAILED, StatusReason.CONTAINER_LIMITATION, "more than 5000 calls");
@@ -130,7 +163,7 @@ class ExecutorsTest {
         agent.say(new ToAgent.ShutdownExecutor(KEY));
 
         // when
-        var early = agent.after(Duration.ofSeconds(4));
+        var early = agent.after(Duration.ofSeconds(6));
         agent.after(Duration.ofSeconds(1));
 
         // then
@@ -192,7 +225,7 @@ class ExecutorsTest {
 
     private void assertDestroyed(TaskState state, StatusReason reason, String message) {
         assertThat(agent.outputs).contains(new AgentOutput.Signal(agent.container("e"), 9));
-        assertThat(told(agent.exited("e", new ExitStatus.Signalled(9)))).endsWith(">ExecutorExited");
+        assertThat(told(agent.exited("e", new ExitStatus.Signalled(9)))).endsWith(">ExecutorExited remove");
         var status = agent.held("a").pending().getLast();
         assertThat(status.state()).isEqualTo(state);
         assertThat(status.reason()).contains(reason);

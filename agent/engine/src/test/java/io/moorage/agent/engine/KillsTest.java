@@ -27,7 +27,7 @@ class KillsTest {
         var polite = harness.kill("t");
         var early = harness.after(Duration.ofMillis(2_999));
         var hard = harness.after(Duration.ofMillis(1));
-        var again = harness.after(Kills.SIGKILL_AGAIN);
+        var again = harness.after(ExecutorLifecycle.SIGKILL_AGAIN);
         harness.exited("t", new ExitStatus.Signalled(9));
 
         // then

@@ -277,8 +277,8 @@ final class RestartWorld {
             case AgentOutput.CloseLink close -> linked = linked && close.linkId() != link;
             case AgentOutput.WatchHealth watch -> {}
             case AgentOutput.ToExecutor to -> {}
-            case AgentOutput.CreateDirectory create -> {}
-            case AgentOutput.Grow grow -> {}
+
+            case AgentOutput.Resize resize -> {}
             case AgentOutput.UnwatchHealth unwatch -> {}
             case AgentOutput.Note note -> {}
             case AgentOutput.Stop stop -> throw new AssertionError(stop.sentence());

@@ -53,7 +53,7 @@ class TaskGroupsTest {
 
         // then
         assertThat(told(first)).doesNotContain("signal", "ExecutorExited");
-        assertThat(told(last)).endsWith(">ExecutorExited");
+        assertThat(told(last)).endsWith(">ExecutorExited remove");
         assertThat(agent.engine.image().used()).isEqualTo(Resources.NONE);
     }
 
@@ -88,6 +88,23 @@ class TaskGroupsTest {
         assertThat(agent.config("a").volumes())
                 .hasSize(1)
                 .isEqualTo(agent.config("b").volumes());
+    }
+
+    @Test
+    void shouldNestMembersInTheirExecutor() {
+        // given
+        launch(BUILT_IN, "a", "b");
+        var executor = agent.engine.image().heldExecutors().getFirst().container();
+
+        // when
+        var status = EngineHarness.statuses(agent.started("a")).getFirst();
+
+        // then
+        assertThat(status.container().orElseThrow().parent()).contains(executor.containerId());
+        assertThat(agent.config("b").networkOwner()).isEqualTo(executor.containerId());
+        assertThat(agent.config("a").sandbox())
+                .isEqualTo(executor.sandbox() + "/containers/"
+                        + agent.container("a").value());
     }
 
     @Test

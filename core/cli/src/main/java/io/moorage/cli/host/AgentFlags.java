@@ -1,6 +1,7 @@
 package io.moorage.cli.host;
 
 import io.moorage.agent.daemon.SandboxRetention;
+import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
 import io.moorage.cli.client.MasterAddress;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ public record AgentFlags(
         Optional<Path> clusterSecret,
         boolean authenticate,
         SandboxRetention retention,
+        ExecutorTimeouts executors,
         boolean switchUser,
         boolean capCpus) {
     /** The flags of one of several agents on this host; each has a name of its own, and only one can have a port that was named. */
@@ -48,6 +50,7 @@ public record AgentFlags(
                 clusterSecret,
                 authenticate,
                 retention,
+                executors,
                 switchUser,
                 capCpus);
     }

@@ -74,7 +74,8 @@ final class AgentPart {
                 flags.domain(),
                 identity,
                 flags.authenticate() || identity.isPresent(),
-                flags.retention());
+                flags.retention(),
+                flags.executors());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         var fetcher = new Fetcher(FETCH_STALL_MAX);
         var host = new HostRuntimes(

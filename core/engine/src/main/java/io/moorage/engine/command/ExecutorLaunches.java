@@ -8,6 +8,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -17,9 +18,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Validates the executors of the tasks in one ACCEPT call, and collects those that are new on the agent. */
 final class ExecutorLaunches {
+    private static final Set<String> SANDBOX_ENTRIES = Set.of("containers", "tasks", "stdout", "stderr");
+
     private final LiveAgent agent;
     private final FrameworkId frameworkId;
     private final Role role;
@@ -63,19 +67,26 @@ final class ExecutorLaunches {
                 .filter(task -> !task.executor().orElse(group.executor()).equals(group.executor()))
                 .findFirst()
                 .map(task -> "Task '%s' specifies an executor that differs from its group's. Remove it."
-                        .formatted(task.taskId().value()));
+                        .formatted(task.taskId().value()))
+                .or(() -> group.executor().custom() ? Optional.empty() : GroupNetworkRules.problem(group));
     }
 
-    private static Optional<String> memberProblem(TaskInfo task, ExecutorInfo info) {
+    private Optional<String> memberProblem(TaskInfo task, ExecutorInfo info) {
         if (task.group().isEmpty()) {
             return Optional.of("a DEFAULT executor runs only task groups. Use LAUNCH_GROUP.");
         }
-        if (!info.command().value().isEmpty() || info.container().isPresent()) {
+        if (!info.command().value().isEmpty()
+                || info.container().filter(ContainerInfo::hasImage).isPresent()) {
             return Optional.of("a DEFAULT executor has no command or image. Set them on its tasks.");
         }
-        return task.container()
-                .filter(container -> container.network() != ContainerInfo.Network.HOST)
-                .map(container -> "the tasks of a group share the host's network. Use network HOST.");
+        if (known(info).isPresent() && GroupNetworkRules.configuresNetwork(task)) {
+            return Optional.of("the network of a running executor cannot change. Use a new executor ID.");
+        }
+        return task.sharedDirectories().stream()
+                .map(SharedDirectory::name)
+                .filter(SANDBOX_ENTRIES::contains)
+                .findFirst()
+                .map(name -> "the executor's sandbox uses the name '%s'. Rename the shared directory.".formatted(name));
     }
 
     private static Optional<String> taskProblem(TaskInfo task) {

@@ -73,6 +73,8 @@ record EventWriter(HeldExecutor executor, AgentInfo agent) {
                                 .set("uuid", StatusMessages.uuid(done.uuid())));
             case ExecutorEvent.Message message ->
                 event("message", builder("executor.Event.Message").set("data", message.data()));
+            case ExecutorEvent.Rejected rejected ->
+                event("error", builder("executor.Event.Error").set("message", rejected.message()));
             case ExecutorEvent.Shutdown shutdown ->
                 builder("executor.Event").set("type", "SHUTDOWN").build();
         };

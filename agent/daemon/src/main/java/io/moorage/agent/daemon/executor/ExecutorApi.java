@@ -159,7 +159,10 @@ public final class ExecutorApi {
         var id = executor.containerId();
         var stream = new ExecutorStream(
                 vertx.getOrCreateContext(), request, encoding.get(), new EventWriter(executor, config.agent()));
-        Optional.ofNullable(streams.put(id, stream)).ifPresent(ExecutorStream::close);
+        Optional.ofNullable(streams.put(id, stream)).ifPresent(old -> {
+            old.send(new ExecutorEvent.Rejected("A newer subscription of this executor has replaced this one."));
+            old.close();
+        });
         if (!engine.test(new AgentInput.FromExecutor(id, call))) {
             closed(id, stream);
             return Optional.of(BUSY);

@@ -10,8 +10,6 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +25,7 @@ final class ExecutorStream {
     private final HttpServerRequest request;
     private final Encoding encoding;
     private final EventWriter writer;
-    private final List<Buffer> waiting = new ArrayList<>();
+    private Buffer waiting = Buffer.buffer();
     private long unsentBytes;
     private int pauses;
     private boolean subscribed;
@@ -72,7 +70,10 @@ final class ExecutorStream {
     }
 
     void close() {
-        context.runOnContext(run -> request.connection().close());
+        context.runOnContext(run -> {
+            flush();
+            request.connection().close();
+        });
     }
 
     private void write(Message event) {
@@ -84,18 +85,20 @@ final class ExecutorStream {
             close();
             return;
         }
-        var frame = Buffer.buffer(RecordIo.frame(CODEC.encode(encoding, event)));
-        unsentBytes += frame.length();
-        waiting.add(frame);
-        flush();
+        if (waiting.length() == 0) {
+            // Runs after the events that are already queued, so that a burst costs one write.
+            context.runOnContext(run -> flush());
+        }
+        var frame = RecordIo.frame(CODEC.encode(encoding, event));
+        unsentBytes += frame.length;
+        waiting.appendBytes(frame);
     }
 
     private void flush() {
-        if (pauses == 0 && !request.response().closed()) {
-            for (var frame : waiting) {
-                request.response().write(frame).onComplete(done -> unsentBytes -= frame.length());
-            }
-            waiting.clear();
+        int length = waiting.length();
+        if (pauses == 0 && length > 0 && !request.response().closed()) {
+            request.response().write(waiting).onComplete(done -> unsentBytes -= length);
+            waiting = Buffer.buffer();
         }
     }
 }

@@ -3,10 +3,10 @@ package io.moorage.agent.daemon.http;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.api.ExecutorInfo;
-import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.LaunchTerms;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,9 +48,7 @@ record ExecutorView(
         var all = new LinkedHashMap<String, ExecutorView>();
         for (var executor : image.heldExecutors()) {
             if (agent.shown().test(executor.key().frameworkId())) {
-                var run = executor.info().custom()
-                        ? executor.containerId().value()
-                        : executor.key().toString();
+                var run = executor.containerId().value();
                 all.put(run, of(executor, held.getOrDefault(run, List.of()), past.getOrDefault(run, List.of())));
             }
         }
@@ -84,14 +82,16 @@ record ExecutorView(
     Stream<ExecutorView> containers() {
         return info.map(ExecutorInfo::custom).orElse(true)
                 ? Stream.of(this)
-                : tasks.stream().map(task -> of(task, List.of(task), List.of()));
+                : tasks.stream().map(task -> of(task, Optional.empty(), List.of(task), List.of()));
+    }
+
+    private static Optional<ContainerConfig.Parent> parent(TaskView task) {
+        return task.held().container().flatMap(ContainerConfig::parent);
     }
 
     private static String run(TaskView task) {
-        return task.held()
-                .executorKey()
-                .filter(key -> !task.held().hosted())
-                .map(ExecutorKey::toString)
+        return parent(task)
+                .map(parent -> parent.containerId().value())
                 .orElse(task.containerId().isEmpty() ? task.frameworkId() + "/" + task.id() : task.containerId());
     }
 
@@ -121,6 +121,11 @@ record ExecutorView(
 
     /** Describes a command task's executor, or an executor that has exited, by one of its tasks. */
     private static ExecutorView of(TaskView task, List<TaskView> tasks, List<TaskView> past) {
+        return of(task, parent(task), tasks, past);
+    }
+
+    private static ExecutorView of(
+            TaskView task, Optional<ContainerConfig.Parent> parent, List<TaskView> tasks, List<TaskView> past) {
         var held = task.held();
         var info = held.task().flatMap(TaskInfo::executor);
         return new ExecutorView(
@@ -130,10 +135,12 @@ record ExecutorView(
                 info.map(ExecutorInfo::source).orElseGet(task::id),
                 info,
                 held.terms(),
-                task.containerId(),
-                task.directory(),
+                parent.map(owner -> owner.containerId().value()).orElseGet(task::containerId),
+                parent.map(ContainerConfig.Parent::sandbox).orElseGet(task::directory),
                 held.pid().filter(pid -> held.live()),
-                info.filter(ExecutorInfo::custom).map(ExecutorInfo::resources).orElseGet(task::resources),
+                info.filter(executor -> executor.custom() || parent.isPresent())
+                        .map(ExecutorInfo::resources)
+                        .orElseGet(task::resources),
                 info.isPresent() ? info.get().labels() : task.labels(),
                 tasks.isEmpty(),
                 tasks,

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.SandboxLayout;
@@ -98,10 +99,19 @@ final class Sandboxes implements FilePlaces {
                     agent.workDirectory().toString(), id, new FrameworkId(path.get(1)), new TaskId(path.get(3))));
             var run = path.get(5).equals(LATEST) ? latest(runs) : Optional.of(runs.resolve(path.get(5)));
             return run.filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
-                    .map(folder -> new Place(folder, path.subList(SHORT.size(), path.size())));
+                    .map(folder -> place(folder, path.subList(SHORT.size(), path.size())));
         } catch (IllegalArgumentException noIds) {
             return Optional.empty();
         }
+    }
+
+    /** Continues in a member's sandbox if the steps lead there. */
+    private static Place place(Path run, List<String> steps) {
+        return GroupSandbox.at(run)
+                .filter(group -> steps.size() >= 2)
+                .flatMap(group -> group.member(steps.get(0), steps.get(1)))
+                .map(member -> new Place(member, steps.subList(2, steps.size())))
+                .orElseGet(() -> new Place(run, steps));
     }
 
     /** The run that began last. */

@@ -96,11 +96,11 @@ public final class TaskHistory {
                 .toList();
     }
 
-    /** Returns the sandbox of a current or recent task that ran in a custom executor. */
+    /** Returns the sandbox of a current or recent task that ran in a custom executor or a task group. */
     public synchronized Optional<Path> sandbox(AgentImage image, TaskKey key) {
         return image.task(key.frameworkId(), key.taskId())
                 .or(() -> Optional.ofNullable(completed.get(key)).map(TaskView::held))
-                .filter(HeldTask::hosted)
+                .filter(held -> held.executorKey().isPresent())
                 .flatMap(HeldTask::container)
                 .map(container -> Path.of(container.sandbox()));
     }

@@ -70,7 +70,7 @@ class JournalRecordCodecTest {
         var json = RecordCodec.json(JournalRecord.class);
         var launch = new JournalRecord.LaunchAccepted(config());
         var text = new String(json.encode(launch), StandardCharsets.UTF_8);
-        var old = text.replace("\"volumes\":[],", "").replace(",\"terms\":{\"killingState\":false}", "");
+        var old = text.replace("\"volumes\":[],", "").replaceAll(",\"terms\":\\{[^}]*}", "");
 
         // when, then
         assertThat(old).hasSizeLessThan(text.length() - 40).doesNotContain("terms");
@@ -210,7 +210,7 @@ class JournalRecordCodecTest {
                 .build();
         var container = new ContainerConfig(
                 new ContainerId("c"), new FrameworkId("f"), program, "/sandbox", new TreeMap<>(), "token");
-        var stop = new HeldExecutor.Stop(Instant.EPOCH, StatusReason.EXECUTOR_TERMINATED, "was shut down.");
+        var stop = Instant.EPOCH;
         return new HeldExecutor(container, LaunchTerms.UNSTATED, 42, "", true, Optional.of(stop), resources, resources);
     }
 }

@@ -1,0 +1,26 @@
+package io.moorage.agent.daemon.disk;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Lists directories without following links. */
+public final class Subdirectories {
+    private Subdirectories() {}
+
+    /** Returns the directories in {@code parent}; none if it does not exist. */
+    public static List<Path> of(Path parent) throws IOException {
+        try (var entries = Files.list(parent)) {
+            return entries.filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
+                    .toList();
+        } catch (NoSuchFileException none) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+}
