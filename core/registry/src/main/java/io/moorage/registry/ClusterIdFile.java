@@ -97,16 +97,6 @@ final class ClusterIdFile {
 
     private void write(ClusterId id) throws IOException {
         var text = "%s %d\n%s\n".formatted(TITLE, VERSION, id.value());
-        var temporary = dir.resolve(NAME + ".tmp");
-        try (var channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        Directories.force(dir);
+        Directories.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.registry;
 
+import java.nio.file.StandardCopyOption;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -9,7 +11,16 @@ import java.nio.file.StandardOpenOption;
 final class Directories {
     private Directories() {}
 
-    static void force(Path dir) throws IOException {
+    /** Replaces a file atomically and durably. */
+static void replace(Path file, byte[] content) throws IOException {
+var temporary = file.resolveSibling(file.getFileName() + ".tmp");
+Files.write(temporary, content);
+force(temporary);
+Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+force(file.resolveSibling("."));
+}
+
+static void force(Path dir) throws IOException {
         try (var channel = FileChannel.open(dir, StandardOpenOption.READ)) {
             channel.force(true);
         }

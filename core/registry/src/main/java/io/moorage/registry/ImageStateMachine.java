@@ -45,6 +45,8 @@ final class ImageStateMachine extends BaseStateMachine {
 
         void leadershipEnded();
 
+void membersChanged();
+
         void snapshotDue();
 
         void broken(String sentence, Throwable cause);
@@ -207,6 +209,7 @@ final class ImageStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         configurationTerm = term;
+events.membersChanged();
     }
 
     @Override

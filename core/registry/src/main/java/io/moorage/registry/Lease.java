@@ -1,54 +1,56 @@
 package io.moorage.registry;
 
-import java.util.ArrayList;
+import java.util.Map;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.List;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.jspecify.annotations.Nullable;
-
 /**
- * Whether a majority answered this leader lately. Counted from when the answered request was *sent*: a leader that was
- * stopped reads old answers when it wakes, and they prove nothing about now.
+ * The leader's lease, held while a majority has answered recent requests. It counts from when a request was sent, because
+ * a paused leader reads old responses when it resumes.
+ *
+ * <p>An election can start before the previous lease expires. A majority stopped following the old leader when it voted,
+ * so the new leader waits for one lease duration after its election.
  */
 final class Lease {
-    private volatile Reign reign = new Reign(null, List.of());
-    private final long lastsMillis;
+    private final long durationMillis;
+    private volatile Term term = new Term(null, 0, Map.of());
 
-    private record Reign(@Nullable LeaderState leader, List<FollowerInfo> followers) {
-        Reign {
-            followers = List.copyOf(followers);
-        }
+    private record Term(@Nullable LeaderState leader, long startNanos, Map<RaftPeerId, FollowerInfo> followers) {}
 
-        Reign with(LeaderState ofLeader, FollowerInfo follower) {
-            var all = new ArrayList<FollowerInfo>();
-            if (ofLeader == leader) {
-                followers.stream()
-                        .filter(known -> !known.getId().equals(follower.getId()))
-                        .forEach(all::add);
-            }
-            all.add(follower);
-            return new Reign(ofLeader, all);
-        }
+    Lease(long durationMillis) {
+        this.durationMillis = durationMillis;
     }
 
-    Lease(long lastsMillis) {
-        this.lastsMillis = lastsMillis;
-    }
-
-    /** A leader began to send to that follower. */
+    /** Records that a leader started replicating to a follower. */
     synchronized void follow(LeaderState leader, FollowerInfo follower) {
-        reign = reign.with(leader, follower);
+        if (!leader.equals(term.leader())) {
+            term = new Term(leader, System.nanoTime(), new ConcurrentHashMap<>());
+        }
+        term.followers().put(follower.getId(), follower);
     }
 
-    /** Asked only while leading. */
-    boolean holds() {
-        var followers = reign.followers();
-        long answered = 1;
-        for (var follower : followers) {
-            if (follower.getLastRespondedAppendEntriesSendTime().elapsedTimeMs() < lastsMillis) {
-                answered++;
-            }
-        }
-        return answered > (followers.size() + 1) / 2;
+    /** The voting followers. Valid only while leading. */
+    List<FollowerInfo> followers(RaftServer.Division division) {
+        return term.followers().values().stream()
+                .filter(follower -> division.getRaftConf().getPeer(follower.getId()) != null)
+                .toList();
+    }
+
+    /** Valid only while leading. */
+    boolean holds(RaftServer.Division division) {
+        var current = term;
+        return RaftPeers.isMajority(division.getRaftConf(), id -> id.equals(division.getId()) || grants(current, id));
+    }
+
+    private boolean grants(Term current, RaftPeerId id) {
+        var follower = current.followers().get(id);
+        return follower != null
+                && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - current.startNanos()) > durationMillis
+                && follower.getLastRespondedAppendEntriesSendTime().elapsedTimeMs() < durationMillis;
     }
 }

@@ -12,14 +12,13 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /**
  * Ratis' gRPC transport, which also tells the lease about followers and beats often enough for it: Ratis' own heartbeat comes
- * once per half election timeout, which is as long as the lease lasts. Public with a constructor only because Ratis makes it
+ * once per half election timeout, which is longer than the lease lasts. Public with a constructor only because Ratis makes it
  * by name.
  */
 public final class LeasedGrpc implements RpcType {
     static final String LEASE = "moorage.registry.lease";
 
-    /** Five heartbeats per minimum election timeout, so a lease of half of it outlives one lost beat. */
-    private static final int BEATS_PER_TIMEOUT = 5;
+    
 
     @Override
     public String name() {
@@ -62,7 +61,7 @@ public final class LeasedGrpc implements RpcType {
 
         @Override
         public long getHeartbeatWaitTimeMs() {
-            int beat = getServer().properties().minRpcTimeoutMs() / BEATS_PER_TIMEOUT;
+            long beat = RaftSettings.HEARTBEAT_MILLIS;
             long sinceResponse = beat - getFollower().getLastRpcResponseTime().elapsedTimeMs();
             // A follower that does not answer is not asked more often for that.
             long sinceBeat = beat - getFollower().getLastHeartbeatSendTime().elapsedTimeMs();

@@ -1,5 +1,7 @@
 package io.moorage.registry;
 
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,10 +37,15 @@ final class LogScan {
     private static final int CRC_BYTES = Integer.BYTES;
     private static final int TERM_TAG = 1 << 3;
     private static final int INDEX_TAG = 2 << 3;
+private static final int CONFIGURATION_TAG = (LogEntryProto.CONFIGURATIONENTRY_FIELD_NUMBER << 3) | 2;
 
     private final Path file;
     private final ByteBuffer bytes;
     private long nextIndex;
+private Optional<LogEntryProto> configuration = Optional.empty();
+
+/** The index that follows the log, and the log's last membership entry. */
+record Summary(long nextIndex, Optional<LogEntryProto> configuration) {}
 
     private LogScan(Path file, ByteBuffer bytes, long startIndex) {
         this.file = file;
@@ -51,19 +58,21 @@ final class LogScan {
      *
      * @param snapshotIndex the entries up to this one are in a snapshot and may be missing; -1 without one
      */
-    static void verify(Path dir, long snapshotIndex) throws IOException {
+    static Summary verify(Path dir, long snapshotIndex) throws IOException {
         long missing = snapshotIndex + 1;
         var segments = segments(dir);
+Optional<LogEntryProto> configuration = Optional.empty();
         for (var segment : segments) {
             if (segment.start() > missing) {
                 throw new IOException(
                         "A segment is missing in '%s': expected entries %d to %d before '%s'. Nothing was changed. %s"
                                 .formatted(dir, missing, segment.start() - 1, segment.file(), REMEDY));
             }
-            long next =
-                    segment.closed() ? verifyClosed(segment) : verifyOpen(segment, segment.equals(segments.getLast()));
-            missing = Math.max(missing, next);
-        }
+            var scan = segment.closed() ? verifyClosed(segment) : verifyOpen(segment, segment.equals(segments.getLast()));
+            missing = Math.max(missing, scan.nextIndex);
+if (scan.configuration.isPresent()) { configuration = scan.configuration; }
+}
+return new Summary(missing, configuration);
     }
 
     private record Segment(Path file, long start, OptionalLong end) {
@@ -95,19 +104,19 @@ final class LogScan {
         return Long.parseLong(name.group(group));
     }
 
-    private static long verifyClosed(Segment segment) throws IOException {
+    private static LogScan verifyClosed(Segment segment) throws IOException {
         var scan = read(segment);
         scan.verifyClosed(segment.end().orElseThrow());
-        return scan.nextIndex;
+        return scan;
     }
 
-    private static long verifyOpen(Segment segment, boolean last) throws IOException {
+    private static LogScan verifyOpen(Segment segment, boolean last) throws IOException {
         var scan = read(segment);
         scan.verifyOpen();
         if (last && !scan.isZeroFrom(scan.bytes.position())) {
             scan.removeTornEntry();
         }
-        return scan.nextIndex;
+        return scan;
     }
 
     private static LogScan read(Segment segment) throws IOException {
@@ -195,15 +204,24 @@ final class LogScan {
     }
 
     /** Moves past one whole frame with the next index; stays where it is if there is none. */
-    private boolean readFrame() {
+    private boolean readFrame() throws IOException {
         int end = frameEnd(bytes.position(), nextIndex);
         if (end < 0) {
             return false;
         }
-        bytes.position(end);
+        rememberConfiguration(bytes.duplicate().limit(end - CRC_BYTES));
+bytes.position(end);
         nextIndex++;
         return true;
     }
+
+private void rememberConfiguration(ByteBuffer frame) throws IOException {
+varint(frame);
+var entry = frame.slice();
+long tag = varint(frame);
+while (tag == TERM_TAG || tag == INDEX_TAG) { varint(frame); tag = varint(frame); }
+if (tag == CONFIGURATION_TAG) { configuration = Optional.of(LogEntryProto.parseFrom(entry)); }
+}
 
     /** Where the frame ends that starts there and holds an entry of that index or a later one; -1 if none does. */
     private int frameEnd(int start, long indexMin) {

@@ -1,5 +1,6 @@
 package io.moorage.registry;
 
+import java.util.List;
 import io.moorage.api.ClusterId;
 import io.moorage.registry.RegistryConfig.Member;
 import java.io.IOException;
@@ -26,13 +27,13 @@ final class RaftGroupOnDisk {
     private final RegistryConfig config;
     private final ClusterId clusterId;
     private final RaftGroupId id;
-    private final Path current;
+    
 
-    RaftGroupOnDisk(RegistryConfig config, ClusterId clusterId) {
-        this.config = config;
+    RaftGroupOnDisk(RegistryConfig configured, ClusterId clusterId) throws IOException {
+this.config = new StoredMembers(configured.dir(), clusterId).reconcile(configured);
         this.clusterId = clusterId;
         this.id = RaftGroupId.valueOf(ClusterIdFile.uuid(clusterId));
-        this.current = config.dir().resolve(clusterId.value()).resolve("current");
+        
     }
 
     ClusterId clusterId() {
@@ -43,49 +44,8 @@ final class RaftGroupOnDisk {
         return id;
     }
 
-    void verify() throws IOException {
-        if (Files.isDirectory(current)) {
-            verifyMembers();
-            LogScan.verify(current, SnapshotFiles.latestIndex(current.resolveSibling("sm")));
-        }
-    }
-
-    /** The members on disk win over the configuration; a configuration that says otherwise would be silently ignored. */
-    private void verifyMembers() throws IOException {
-        var file = current.resolve("raft-meta.conf");
-        if (!Files.exists(file) || Files.size(file) == 0) {
-            return;
-        }
-        LogEntryProto entry;
-        try (var in = Files.newInputStream(file)) {
-            entry = LogEntryProto.parseFrom(in);
-        } catch (IOException e) {
-            throw new IOException(
-                    "'%s' is corrupt (%s). Restore the registry directory from a backup, or empty it on this master if the other masters are healthy."
-                            .formatted(file, e.getMessage()),
-                    null);
-        }
-        var onDisk = entry.getConfigurationEntry().getPeersList().stream()
-                .map(peer -> described(peer.getId().toStringUtf8(), peer.getAddress()))
-                .collect(Collectors.toCollection(TreeSet::new));
-        var configured = config.members().stream()
-                .map(member -> described(member.name(), address(member)))
-                .collect(Collectors.toCollection(TreeSet::new));
-        if (!onDisk.isEmpty() && !onDisk.equals(configured)) {
-            throw new IOException(
-                    "This master is configured with members %s, but according to '%s' its registry has members %s. Configure the stored members; membership cannot be changed at startup."
-                            .formatted(configured, file, onDisk));
-        }
-    }
-
-    /** A master alone may move to another port: nobody has to reach it. */
-    private String described(String name, String address) {
-        return config.alone() ? name : name + "=" + address;
-    }
-
-    private static String address(Member member) {
-        return member.host() + ":" + member.port();
-    }
+    /** The configuration after applying the stored membership. */
+RegistryConfig config() { return config; }
 
     /** By the JDK's TLS: Netty's own would have to be handed the key, and never asks again. */
     private static GrpcTlsConfig secured(RegistryTls tls) {
@@ -103,12 +63,7 @@ final class RaftGroupOnDisk {
         var parameters = new Parameters();
         parameters.put(LeasedGrpc.LEASE, lease, Lease.class);
         config.tls().ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, secured(tls)));
-        var peers = config.members().stream()
-                .map(member -> RaftPeer.newBuilder()
-                        .setId(member.name())
-                        .setAddress(address(member))
-                        .build())
-                .toList();
+        var peers = config.joining() ? List.<RaftPeer>of() : config.members().stream().map(RaftPeers::peer).toList();
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.name()))
                 .setGroup(RaftGroup.valueOf(id, peers))

@@ -1,5 +1,9 @@
 package io.moorage.registry;
 
+import io.moorage.registry.RegistryConfig.Member;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.registry.AppendCallback;
@@ -63,12 +67,15 @@ public final class RaftRegistry implements Registry {
     /** The first commit index seen from a leader, or -1. It stays fixed so that a busy leader cannot outrun it. */
     private final AtomicLong catchUpIndex = new AtomicLong(-1);
 
-    private volatile boolean failed;
+    private final List<Runnable> observers = new CopyOnWriteArrayList<>();
+private volatile Optional<GroupAdmin> admin = Optional.empty();
+private volatile boolean restarting;
+private volatile boolean failed;
     private volatile @Nullable Running running;
     private volatile @Nullable DirectoryLock lock;
 
     /** What exists from a start on. */
-    private record Running(ClusterId clusterId, RaftServer server, RaftServer.Division division, Voice voice) {
+    private record Running(ClusterId clusterId, RaftServer server, RaftServer.Division division, Voice voice, CommittedImage image, RegistryListener listener) {
         boolean leadsIn(long term) {
             return RaftRegistry.leadsIn(division, term);
         }
@@ -113,11 +120,8 @@ public final class RaftRegistry implements Registry {
         try {
             Files.createDirectories(config.dir());
             lock = DirectoryLock.take(config.dir());
-            var clusterId = new ClusterIdFile(config.dir()).readOrMake(config.clusterId());
-            var group = new RaftGroupOnDisk(config, clusterId);
-            group.verify();
-            // Ratis' threads inherit being a daemon from the thread that makes them.
-            DaemonThread.call("registry-start", () -> run(group, image, listener));
+            var clusterId = new ClusterIdFile(config.dir()).readOrMake(StoredMembers.established(config.dir()) ? Optional.empty() : config.clusterId());
+open(new RaftGroupOnDisk(config, clusterId), image, listener);
             diskUsage.refresh();
         } catch (IOException | RuntimeException e) {
             close();
@@ -125,14 +129,65 @@ public final class RaftRegistry implements Registry {
         }
     }
 
-    private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
+    /** Whether an existing registry directory already knows its members. */
+public static boolean hasMembers(Path dir) throws IOException { return StoredMembers.exist(dir); }
+
+/** The group's members and leader; empty until the registry has started. */
+public Optional<GroupAdmin> group() { return admin; }
+
+/** Registers an observer that runs when the members or the leader may have changed. It must not block. */
+public void onGroupChange(Runnable observer) { observers.add(observer); }
+
+private void notifyObservers() { observers.forEach(running().voice()::say); }
+
+/**
+ * Restarts a single master's Raft server under a name and address that other masters can use. This ends the current
+ * term and replays the log. If the address is unusable, the server returns to its configured one.
+ */
+public synchronized void moveTo(Member self) throws IOException {
+    var now = running();
+    if (closing.get()) { throw new IOException("The registry is closed."); }
+    var moved = config.joiningAs(self);
+    try {
+        restart(now, moved);
+    } catch (IOException | RuntimeException e) {
+        try {
+            restart(running(), config);
+        } catch (IOException | RuntimeException fatal) {
+            new Events().broken(String.valueOf(StartFailure.explain(config, fatal).getMessage()), fatal);
+        }
+        throw StartFailure.explain(moved, e);
+    }
+}
+
+private void restart(Running now, RegistryConfig next) throws IOException {
+    restarting = true;
+    now.voice().notLeading();
+    stop(now);
+    new StoredMembers(config.dir(), now.clusterId()).renameSoleMember(next.self());
+    open(new RaftGroupOnDisk(next, now.clusterId()), now.image(), now.listener());
+    restarting = false;
+}
+
+private void open(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
+    // Ratis' threads inherit being a daemon from the thread that makes them.
+    DaemonThread.call("registry-start", () -> run(group, image, listener));
+    var division = running().division();
+    admin = Optional.of(new GroupAdmin(group.clusterId(), group.config().self(), division, lease));
+    if (!group.config().alone()) {
+        Thread.ofPlatform().name("registry-leader-monitor").daemon().start(new LeaderMonitor(division));
+    }
+    notifyObservers();
+}
+
+private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
         var events = new Events();
         var stateMachine = new ImageStateMachine(group.clusterId(), image, config.snapshotBytes(), events);
-        var server = group.newServer(stateMachine, RaftSettings.of(config), lease);
+        var server = group.newServer(stateMachine, RaftSettings.of(group.config()), lease);
         try {
             var division = server.getDivision(group.id());
             var voice = new Voice(group.clusterId(), listener, speaker, term -> leadsIn(division, term));
-            running = new Running(group.clusterId(), server, division, voice);
+            running = new Running(group.clusterId(), server, division, voice, image, listener);
         } catch (IOException | RuntimeException e) {
             server.close();
             throw e;
@@ -218,7 +273,7 @@ public final class RaftRegistry implements Registry {
                 && !failed
                 && now.voice().announced()
                 && now.leadsIn(now.voice().leadingTerm())
-                && lease.holds();
+                && lease.holds(now.division());
     }
 
     @Override
@@ -272,7 +327,7 @@ public final class RaftRegistry implements Registry {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (!closing.compareAndSet(false, true)) {
             return;
         }
@@ -345,11 +400,15 @@ public final class RaftRegistry implements Registry {
         @Override
         public void leaderMayHaveChanged() {
             running().voice().doubtLeading();
-        }
+notifyObservers(); }
+
+@Override
+public void membersChanged() { notifyObservers(); }
 
         @Override
         public void leadershipEnded() {
             running().voice().notLeading();
+notifyObservers();
         }
 
         @Override
@@ -387,9 +446,9 @@ public final class RaftRegistry implements Registry {
 
         @Override
         public void serverClosed() {
-            if (!closing.get()) {
+            if (!closing.get() && !restarting) {
                 broken(
-                        "The registry's Raft server in '%s' shut down unexpectedly, after either a pause of at least a minute or an error (see the log). Restart the master."
+                        "The registry's Raft server in '%s' shut down unexpectedly: this master was removed from the cluster, was paused for at least a minute, or hit an error (see the log). Restart the master unless it was removed."
                                 .formatted(config.dir()),
                         new IllegalStateException("The Raft server shut down unexpectedly."));
             }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param snapshotEntries a snapshot is taken after that many entries, so a replay is never longer
  * @param snapshotBytes a snapshot is also taken after that many bytes of commands
  * @param tls how masters know each other; absent if they need not
+ * @param joining whether the members come only from the log; until it includes this master, the master waits to be added
  */
 public record RegistryConfig(
         Path dir,
@@ -27,7 +28,7 @@ public record RegistryConfig(
         Optional<ClusterId> clusterId,
         long snapshotEntries,
         long snapshotBytes,
-        Optional<RegistryTls> tls) {
+        Optional<RegistryTls> tls, boolean joining) {
 
     /** Replays at most this many entries at start. */
     public static final long SNAPSHOT_ENTRIES = 50_000;
@@ -94,18 +95,26 @@ public record RegistryConfig(
                 .findFirst()
                 .orElse("127.0.0.1");
         return new RegistryConfig(
-                dir, name, bindHost, members, clusterId, SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, Optional.empty());
+                dir, name, bindHost, members, clusterId, SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, Optional.empty(), false);
     }
 
     /** The same, with other thresholds for snapshots. */
     public RegistryConfig snapshotAfter(long entries, long bytes) {
-        return new RegistryConfig(dir, name, bindHost, members, clusterId, entries, bytes, tls);
+        return new RegistryConfig(dir, name, bindHost, members, clusterId, entries, bytes, tls, joining);
     }
 
     /** The same, speaking TLS if there is any. */
     public RegistryConfig secured(Optional<RegistryTls> other) {
-        return new RegistryConfig(dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, other);
-    }
+        return new RegistryConfig(dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, other, joining); }
+
+/** A master that never founds a group. The cluster ID is required if the directory is empty. */
+public static RegistryConfig joining(Path dir, Member self, Optional<ClusterId> clusterId) {
+return of(dir, List.of(self), self.name(), clusterId).joiningAs(self);
+}
+
+RegistryConfig joiningAs(Member self) {
+return new RegistryConfig(dir, self.name(), self.host(), List.of(self), clusterId, snapshotEntries, snapshotBytes, tls, true);
+}
 
     Member self() {
         return members.stream()
@@ -115,6 +124,6 @@ public record RegistryConfig(
     }
 
     boolean alone() {
-        return members.size() == 1;
+        return members.size() == 1 && !joining;
     }
 }

@@ -1,0 +1,117 @@
+package io.moorage.master.peers;
+
+import java.util.Comparator;
+import io.moorage.registry.RegistryConfig.Member;
+import io.moorage.trust.PeerRole;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import io.moorage.api.ClusterId;
+import io.moorage.master.http.MasterClientOptions;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.List;
+import io.vertx.core.json.JsonObject;
+import java.util.function.Supplier;
+import java.security.cert.CertificateException;
+import io.moorage.registry.GroupView;
+import io.moorage.trust.MasterTrust;
+import io.vertx.core.http.HttpClientOptions;
+/** The current masters of the cluster. Thread-safe; no method blocks. */
+public final class Peers {
+    /** The prefix of routes that only masters may call. */
+    public static final String PATH = "/moorage/v1/peer";
+
+    /** The registry name of a single master, whose registry listens on a private loopback port. */
+    public static final String SINGLE = "master";
+
+    private final Supplier<Optional<GroupView>> group;
+    private final Supplier<MasterAddress> configured;
+    private final Optional<MasterTrust> trust;
+    private final List<Runnable> observers = new CopyOnWriteArrayList<>();
+    private Optional<GroupView> announced = Optional.empty();
+
+    /** Creates the list from the registry's view, which is empty until the registry has started. */
+    public Peers(Supplier<Optional<GroupView>> group, Supplier<MasterAddress> configured, Optional<MasterTrust> trust) {
+        this.group = group;
+        this.configured = configured;
+        this.trust = trust;
+    }
+
+    /** This master's address. A single master's can change once, when the first master is added. */
+    public MasterAddress self() {
+        return group.get().map(view -> address(view.self())).orElseGet(configured);
+    }
+
+    /** All masters, sorted. Only this one while it is starting or waiting to be added. */
+    public List<MasterAddress> members() {
+        return joined().map(view -> view.members().stream().map(this::address).sorted(Comparator.comparing(MasterAddress::toString)).toList())
+                .orElseGet(() -> List.of(self()));
+    }
+
+    public List<MasterAddress> others() {
+        var self = self();
+        return members().stream().filter(member -> !member.equals(self)).toList();
+    }
+
+    /** The elected leader, which may be this master. */
+    public Optional<MasterAddress> leader() {
+        return joined().flatMap(GroupView::leader).map(this::address);
+    }
+
+    public Optional<MasterAddress> otherLeader() {
+        return leader().filter(leader -> !leader.equals(self()));
+    }
+
+    public long term() {
+        return group.get().map(GroupView::term).orElse(0L);
+    }
+
+    public Optional<ClusterId> clusterId() {
+        return group.get().map(GroupView::clusterId);
+    }
+
+    /** Whether the registry has started and counts this master as a member. */
+    public boolean isMember() {
+        return joined().isPresent();
+    }
+
+    /** Registers an observer of the members, the leader and the term. It runs on any thread and must not block. */
+    public void onChange(Runnable observer) {
+        observers.add(observer);
+    }
+
+    /** Notifies the observers if anything has changed. */
+    public synchronized void refresh() {
+        var current = group.get();
+        if (!current.equals(announced)) {
+            announced = current;
+            observers.forEach(Runnable::run);
+        }
+    }
+
+    public HttpClientOptions clientOptions() {
+        return MasterClientOptions.of(trust);
+    }
+
+    /** A route handler that requires a master's certificate if the cluster has a secret. */
+    public void requireMaster(RoutingContext context) {
+        try {
+            if (trust.isPresent()) {
+                trust.get().trusting(PeerRole.MASTER).verify(context.request().sslSession().getPeerCertificates());
+            }
+        } catch (CertificateException | SSLPeerUnverifiedException e) {
+            context.response().setStatusCode(403);
+            context.json(new JsonObject().put("message", "Only masters of this cluster may use this path."));
+            return;
+        }
+        context.next();
+    }
+
+    private Optional<GroupView> joined() {
+        return group.get().filter(view -> view.members().contains(view.self()));
+    }
+
+    private MasterAddress address(Member member) {
+        return member.name().equals(SINGLE) ? configured.get() : MasterAddress.of(member);
+    }
+}
