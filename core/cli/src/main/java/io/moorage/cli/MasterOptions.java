@@ -165,7 +165,8 @@ final class MasterOptions {
                     preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
                     Optional.of(allocator).filter(name -> !name.equals("drf")).map(ChosenAllocator::parse),
                     asking,
-                    List.of());
+                    List.of(),
+                    false);
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid value for --http, --http-names, --trust, --allocator, --offers-max or "

@@ -4,15 +4,15 @@ import io.moorage.api.Role;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.AgentPatience;
+import io.moorage.cli.host.MasterFlags;
 import io.moorage.cli.host.RunningMaster;
 import io.moorage.cli.host.StartCache;
 import io.moorage.cli.host.Stopping;
 import io.moorage.engine.state.DecidedRole;
-import io.moorage.master.MasterGroup.Place;
 import io.moorage.master.http.HttpConfig.Shown;
+import io.moorage.master.peers.MasterAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +72,15 @@ final class MasterVerb extends HostVerb {
     @Option(
             names = "--masters",
             paramLabel = "HOST:PORT",
-            description = "HTTP addresses of all 3, 5 or 7 masters, including this one; use the same list on each "
-                    + "(default: a single master)")
+            description =
+                    "HTTP addresses of the 3, 5 or 7 initial masters, including this one; use the same list on each (default: a single master)")
     private Optional<String> masters = Optional.empty();
+
+    @Option(
+            names = "--join",
+            paramLabel = "HOST:PORT",
+            description = "masters of a running cluster; this master waits until 'moor masters add' adds it")
+    private Optional<String> join = Optional.empty();
 
     @Option(names = "--quorum", paramLabel = "N", description = "quorum size; must equal a majority of the masters")
     private Optional<Integer> quorum = Optional.empty();
@@ -103,10 +109,15 @@ final class MasterVerb extends HostVerb {
         return first;
     }
 
-    private List<Place> places() {
-        var places = masters.map(said -> MasterAddress.parseAll(said, "--masters")).orElse(List.of()).stream()
-                .map(address -> new Place(address.host(), address.port()))
-                .toList();
+    private List<MasterAddress> places() {
+        if (join.isPresent() && (masters.isPresent() || quorum.isPresent())) {
+            throw FailedException.usage(
+                    "Cannot combine --join with --masters or --quorum.",
+                    "A joining master gets the member list from the cluster.",
+                    "Use --masters only for a new cluster.");
+        }
+        var places =
+                masters.map(text -> MasterFlags.addresses(text, "--masters")).orElse(List.of());
         int majority = places.size() / 2 + 1;
         if (quorum.isPresent() && quorum.get() != majority) {
             throw FailedException.usage(
@@ -127,12 +138,12 @@ final class MasterVerb extends HostVerb {
     ExitCode run() throws InterruptedException {
         var first = firstWeights();
         var places = places();
+        var flags = options.flags(insecureListen(), domain.domain()).shownAs(new Shown(hostname, cluster));
         var master = RunningMaster.start(
                 surroundings(),
                 data(),
-                options.flags(insecureListen(), domain.domain())
-                        .shownAs(new Shown(hostname, cluster))
-                        .among(places),
+                join.map(text -> flags.join(MasterFlags.addresses(text, "--join")))
+                        .orElseGet(() -> flags.among(places)),
                 new AgentPatience(
                         seconds("--agent-reregister-timeout", agentReregisterTimeout),
                         seconds("--agent-ping-timeout", agentPingTimeout),
@@ -140,8 +151,13 @@ final class MasterVerb extends HostVerb {
                 log.open(data(), "master"));
         master.weighFirst(first);
         answerLine(Json.object().put("url", master.url()).put("data", data().toString()));
+        var peers = master.master().peers();
+        int count = peers.members().size();
         say("Master listening on %s%s; data in '%s'."
-                .formatted(master.url(), places.isEmpty() ? "" : " as one of %d".formatted(places.size()), data()));
+                .formatted(master.url(), count == 1 ? "" : " as one of %d".formatted(count), data()));
+        if (!peers.isMember()) {
+            say("Waiting to be added to the cluster. Run: moor masters add %s".formatted(peers.self()));
+        }
         StartCache.makeUnlessUsed(surroundings());
         Stopping.onSignal(master, master.ended(), surroundings(), () -> "The master has stopped.");
         return ExitCode.OK;

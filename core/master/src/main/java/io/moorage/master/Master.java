@@ -17,8 +17,6 @@ import io.moorage.engine.turn.Released;
 import io.moorage.grid.GridMember;
 import io.moorage.grid.hazelcast.GridConfig;
 import io.moorage.grid.hazelcast.HazelcastGrid;
-import io.moorage.link.Capabilities;
-import io.moorage.master.MasterGroup.Place;
 import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
@@ -28,6 +26,8 @@ import io.moorage.master.http.AuditLog;
 import io.moorage.master.http.EventRing;
 import io.moorage.master.http.ForeignNames;
 import io.moorage.master.http.HttpEndpoint;
+import io.moorage.master.http.LeaderRoute;
+import io.moorage.master.http.MembershipRoutes;
 import io.moorage.master.http.NativeRoutes;
 import io.moorage.master.http.PendingResponses;
 import io.moorage.master.http.PendingTickets;
@@ -42,6 +42,8 @@ import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.loop.KnownTurns;
 import io.moorage.master.loop.LoopOutlet;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.membership.ListenAddress;
+import io.moorage.master.membership.Membership;
 import io.moorage.master.mesos.FrameworkStreams;
 import io.moorage.master.mesos.SchedulerRoutes;
 import io.moorage.master.operator.ClassicRoutes;
@@ -49,6 +51,8 @@ import io.moorage.master.operator.OperatorRoutes;
 import io.moorage.master.operator.OperatorStreams;
 import io.moorage.master.operator.OrderDesk;
 import io.moorage.master.operator.ThisMaster;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.Peers;
 import io.moorage.master.plugins.AllocatorHost;
 import io.moorage.master.plugins.AllocatorZip;
 import io.moorage.master.plugins.HostLinks;
@@ -63,8 +67,6 @@ import io.moorage.trust.PeerRole;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,8 +118,8 @@ public final class Master implements AutoCloseable {
     private final OperatorStreams operators;
     private final Chronicle chronicle;
     private final Readiness readiness;
-    private final Optional<MasterWatch> watch;
-    private final MasterCapabilities capabilities;
+    private final Membership membership;
+    private final Peers peers;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -129,7 +131,7 @@ public final class Master implements AutoCloseable {
 
     /** Makes the registry; tests make another. */
     interface RegistryMaker {
-        Registry make(Path dir, int port);
+        Registry make(Path dir, int port) throws IOException;
     }
 
     /**
@@ -149,9 +151,9 @@ public final class Master implements AutoCloseable {
                 config,
                 log,
                 trust,
-                (dir, port) -> new RaftRegistry(config.group()
-                        .map(group -> group.registry(dir, trust.map(MasterTrust::secret)))
-                        .orElseGet(() -> RegistryConfig.alone(dir, "master", "127.0.0.1", port))
+                (dir, port) -> new RaftRegistry((config.group().isPresent()
+                                ? config.group().get().registry(dir, trust)
+                                : RegistryConfig.alone(dir, Peers.SINGLE, "127.0.0.1", port))
                         .secured(tls)));
     }
 
@@ -190,7 +192,7 @@ public final class Master implements AutoCloseable {
             var allocator = allocator(config, data);
             var tokens = new Tokens(data.secret(config.identity().secret()));
             int registryPort = config.group().isPresent()
-                    ? config.group().get().own().registryPort() // the others know it
+                    ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();
             var master = new Master(
                     config,
@@ -238,13 +240,14 @@ public final class Master implements AutoCloseable {
         var limits = config.limits();
         var clock = Clock.systemUTC();
         image = new DecidedImage(codec);
-        capabilities = new MasterCapabilities(config.group());
+        membership = new Membership(registry, this::configuredAddress, trust);
+        peers = membership.peers();
         loop = new MasterLoop(
                 registry,
                 image,
                 codec,
                 limits.engine(),
-                CapabilityGate.among(capabilities::common),
+                CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
                 clock,
                 new Outlet());
@@ -271,13 +274,13 @@ public final class Master implements AutoCloseable {
         plugins = new PluginHost(pluginConfig, loop, clock, responses, this::checkReady);
         hosts = new HostLinks(
                 vertx, plugins, HostLinks.Times.of(limits.callbackTimeout()), version(), data.pluginLogs());
-        plugins.amongMastersWith(capabilities::common);
+        plugins.amongMastersWith(membership::commonCapabilities);
         plugins.reachedBy(hosts);
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
         chronicle = new Chronicle(operators::tell);
         allocator.ifPresent(plugins::allocates);
-        watch = config.group().map(group -> new MasterWatch(group, registry, capabilities));
+
         readiness = new Readiness(loop, plugins, agents, config.needsAgent(), this::otherLeader);
     }
 
@@ -291,8 +294,10 @@ public final class Master implements AutoCloseable {
         try {
             listen();
             replay.join();
-            capabilities.start(vertx, trust);
-            watch.ifPresent(known -> vertx.setPeriodic(MasterWatch.INTERVAL.toMillis(), timer -> known.look()));
+            membership.start(
+                    vertx,
+                    new ListenAddress(
+                            config.http().host(), config.http().shown().hostname(), port));
             LOG.info(
                     "Listening on {}://{}:{}, data in '{}'.",
                     trust.isPresent() ? "https" : "http",
@@ -333,8 +338,8 @@ public final class Master implements AutoCloseable {
         var visible = new Visible(loop, authority);
         var parts = new NativeRoutes.Parts(
                 names,
-                watch.map(known -> new Standby(vertx, () -> loop.published().leads(), this::otherLeader, trust)),
-                this::masters,
+                Optional.of(new Standby(vertx, () -> loop.published().leads(), this::otherLeader, trust)),
+                membership::json,
                 loop,
                 agents,
                 new AgentEntrance(trust.map(held -> held.trusting(PeerRole.AGENT))),
@@ -354,6 +359,8 @@ public final class Master implements AutoCloseable {
                 version());
         var frameworks = new SchedulerRoutes(vertx, loop, tickets, streams, authority, auditLog, chronicle);
         var router = NativeRoutes.router(vertx, parts, frameworks::mount);
+        new MembershipRoutes(membership, loop, authority).mount(router);
+        new LeaderRoute(peers, parts.entrance()).mount(router);
         var described = described();
         var desk = new OrderDesk(loop, tickets, auditLog, authority);
         new ClassicRoutes(vertx, loop, visible, desk, described, chronicle).mount(router);
@@ -371,19 +378,18 @@ public final class Master implements AutoCloseable {
 
     /** As {@code HOST:PORT}. */
     private Optional<String> otherLeader() {
-        return watch.flatMap(MasterWatch::otherLeader).map(Place::toString);
+        return peers.otherLeader().map(MasterAddress::toString);
     }
 
-    private JsonObject masters() {
-        return watch.map(MasterWatch::json)
-                .orElseGet(() -> new JsonObject()
-                        .put(
-                                "masters",
-                                new JsonArray()
-                                        .add(new JsonObject()
-                                                .put("address", config.http().localHost() + ":" + port)
-                                                .put("state", "LEADS")
-                                                .put("capabilities", List.copyOf(Capabilities.MASTER)))));
+    private MasterAddress configuredAddress() {
+        return config.group()
+                .map(MasterGroup::own)
+                .orElseGet(() -> new MasterAddress(config.http().localHost(), port));
+    }
+
+    /** The masters of this cluster. */
+    public Peers peers() {
+        return peers;
     }
 
     /** As Mesos' operators know a master. */
@@ -493,6 +499,7 @@ public final class Master implements AutoCloseable {
             return false;
         }
         loop.close();
+        membership.handOver();
         plugins.close();
         allocator.ifPresent(AllocatorHost::close);
         grid.close();

@@ -12,7 +12,9 @@ import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.membership.ListenAddress;
 import io.moorage.master.operator.OperatorStreams;
+import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.ChosenAllocator;
 import io.moorage.master.plugins.PluginHostConfig;
 import java.io.IOException;
@@ -193,8 +195,20 @@ public record MasterConfig(
      *
      * @throws IllegalArgumentException as {@link MasterGroup#of}
      */
-    public MasterConfig among(List<MasterGroup.Place> masters) throws IOException {
-        var among = MasterGroup.of(masters, http);
+    public MasterConfig among(List<MasterAddress> masters) throws IOException {
+        return with(MasterGroup.of(masters, http));
+    }
+
+    /** The same as a master that is to be added to the cluster of the given masters. */
+    public MasterConfig joining(List<MasterAddress> masters) throws IOException {
+        if (http.port() == 0) {
+            throw new IllegalArgumentException("A master that joins a cluster needs a fixed port.");
+        }
+        var own = new ListenAddress(http.host(), http.shown().hostname(), http.port()).seenFrom(masters.getFirst());
+        return with(new MasterGroup(masters, own, true));
+    }
+
+    private MasterConfig with(MasterGroup among) {
         return new MasterConfig(
                 dataDir,
                 http.unlessNamed(among.own().host()),

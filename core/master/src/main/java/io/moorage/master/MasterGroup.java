@@ -2,9 +2,13 @@ package io.moorage.master;
 
 import io.moorage.api.ClusterId;
 import io.moorage.master.http.HttpConfig;
+import io.moorage.master.membership.Membership;
+import io.moorage.master.membership.PeerInfo;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
-import io.moorage.registry.RegistryConfig.Member;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.MasterTrust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -22,28 +26,13 @@ import java.util.stream.Collectors;
  *
  * @param places where each answers HTTP, the same list on all of them
  * @param own this master's, one of them
+ * @param joining whether {@code places} are masters of a running cluster that this master is to be added to
  */
-public record MasterGroup(List<Place> places, Place own) {
-    /** Between the port of a master's HTTP and that of its registry. */
-    private static final int REGISTRY_PORT_DISTANCE = MasterConfig.REGISTRY_PORT - MasterConfig.PORT;
+public record MasterGroup(List<MasterAddress> places, MasterAddress own, boolean joining) {
 
-    private static final int MASTERS_MAX = 7;
-
-    /** {@code HOST:PORT}, as the other masters and clients reach it. */
-    public record Place(String host, int port) {
-        int registryPort() {
-            return port + REGISTRY_PORT_DISTANCE;
-        }
-
-        /** In the registry, whose names stand in names of JMX. */
-        String member() {
-            return toString().replace(':', '_');
-        }
-
-        @Override
-        public String toString() {
-            return host + ":" + port;
-        }
+    /** The members with which a new cluster starts. */
+    public MasterGroup(List<MasterAddress> places, MasterAddress own) {
+        this(places, own, false);
     }
 
     public MasterGroup {
@@ -51,12 +40,12 @@ public record MasterGroup(List<Place> places, Place own) {
         if (new HashSet<>(places).size() < places.size()) {
             throw new IllegalArgumentException("The list of masters contains a duplicate: %s.".formatted(places));
         }
-        if (places.size() % 2 == 0 || places.size() > MASTERS_MAX || places.size() == 1) {
+        if (!joining && (places.size() % 2 == 0 || places.size() > Membership.MASTERS_MAX || places.size() == 1)) {
             throw new IllegalArgumentException(
                     "A cluster must have 3, 5 or 7 masters; got %d: %s. Writes need a majority, so an even number adds no fault tolerance."
                             .formatted(places.size(), places));
         }
-        if (!places.contains(own)) {
+        if (!joining && !places.contains(own)) {
             throw new IllegalArgumentException("Master %s is not in the list of masters %s.".formatted(own, places));
         }
     }
@@ -66,8 +55,8 @@ public record MasterGroup(List<Place> places, Place own) {
      *
      * @throws IllegalArgumentException with a sentence if it is none of them, or more than one
      */
-    public static MasterGroup of(List<Place> places, HttpConfig http) throws IOException {
-        var here = new HashSet<Place>();
+    public static MasterGroup of(List<MasterAddress> places, HttpConfig http) throws IOException {
+        var here = new HashSet<MasterAddress>();
         for (var place : places) {
             if (place.port() == http.port() && isAt(place.host(), http)) {
                 here.add(place);
@@ -98,29 +87,28 @@ public record MasterGroup(List<Place> places, Place own) {
         return places.size() / 2 + 1;
     }
 
-    /** Where that member of the registry is, unless it is this master. */
-    Optional<Place> other(String member) {
-        return places.stream()
-                .filter(place -> !place.equals(own) && place.member().equals(member))
-                .findFirst();
-    }
-
-    /** The registry that they share. */
-    RegistryConfig registry(Path dir, Optional<ClusterSecret> secret) {
-        return RegistryConfig.among(
-                dir,
-                own.member(),
-                places.stream()
-                        .map(place -> new Member(place.member(), place.host(), place.registryPort()))
-                        .toList(),
-                clusterId(secret));
+    /** The registry's configuration. A master without data first asks the others whether the cluster already exists. */
+    RegistryConfig registry(Path dir, Optional<MasterTrust> trust) throws IOException {
+        var existing = RaftRegistry.hasMembers(dir)
+                ? Optional.<PeerInfo>empty()
+                : PeerInfo.discover(
+                        places.stream().filter(place -> !place.equals(own)).toList(), trust, joining);
+        var id = existing.map(PeerInfo::clusterId);
+        var members = existing.map(PeerInfo::members).orElse(joining ? List.of() : places);
+        return members.contains(own)
+                ? RegistryConfig.among(
+                        dir,
+                        own.member().name(),
+                        members.stream().map(MasterAddress::member).toList(),
+                        id.orElseGet(() -> clusterId(trust.map(MasterTrust::secret))))
+                : RegistryConfig.joining(dir, own.member(), id);
     }
 
     /** The masters have to agree on it before they can talk, so it follows from what all of them know. */
     private ClusterId clusterId(Optional<ClusterSecret> secret) {
         var known = secret.map(held -> held.derive("cluster id"))
                 .orElseGet(() -> places.stream()
-                        .map(Place::toString)
+                        .map(MasterAddress::toString)
                         .sorted()
                         .collect(Collectors.joining(","))
                         .getBytes(StandardCharsets.UTF_8));

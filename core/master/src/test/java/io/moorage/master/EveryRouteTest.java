@@ -43,6 +43,10 @@ class EveryRouteTest {
             "/master/version",
             "/redirect",
             "/master/redirect",
+            // These need a certificate if the cluster has a secret.
+            "/moorage/v1/agent/leader",
+            "/moorage/v1/peer/cluster",
+            "/moorage/v1/peer/x",
             // Their first message says who they are.
             "/moorage/v1/agent",
             HostProtocol.PATH);
@@ -61,6 +65,7 @@ class EveryRouteTest {
             "POST /moorage/v1/plugins/board/restart",
             "POST /moorage/v1/tokens {\"principal\":\"ann\",\"ttlSeconds\":60}",
             "POST /board/things {}",
+            "DELETE /moorage/v1/masters/127.0.0.1:1",
             "PUT /weights [{\"role\":\"red\",\"weight\":2.0}]",
             "POST /api/v1 {\"type\":\"UPDATE_WEIGHTS\",\"update_weights\":{\"weight_infos\":[{\"role\":\"red\",\"weight\":4.0}]}}",
             "POST /api/v1 {\"type\":\"UPDATE_QUOTA\",\"update_quota\":{\"quota_configs\":[{\"role\":\"red\",\"limits\":{\"cpus\":{\"value\":9}}}]}}",

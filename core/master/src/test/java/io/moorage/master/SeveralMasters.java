@@ -1,7 +1,7 @@
 package io.moorage.master;
 
-import io.moorage.master.MasterGroup.Place;
 import io.moorage.master.http.HttpConfig;
+import io.moorage.master.peers.MasterAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,13 +16,14 @@ import java.util.function.UnaryOperator;
 /** Three masters of one cluster in this process. */
 final class SeveralMasters implements AutoCloseable {
     private final Path data;
-    private final List<Place> places;
-    private final Function<Place, Map<String, TestFramework>> plugins;
+    private final List<MasterAddress> places;
+    private final Function<MasterAddress, Map<String, TestFramework>> plugins;
     private final UnaryOperator<MasterConfig> more;
-    private final Map<Place, RunningMaster> running = new LinkedHashMap<>();
+    private final Map<MasterAddress, RunningMaster> running = new LinkedHashMap<>();
 
     /** @param plugins of each, for they share nothing */
-    SeveralMasters(Path data, Function<Place, Map<String, TestFramework>> plugins, UnaryOperator<MasterConfig> more)
+    SeveralMasters(
+            Path data, Function<MasterAddress, Map<String, TestFramework>> plugins, UnaryOperator<MasterConfig> more)
             throws IOException {
         this.data = data;
         this.plugins = plugins;
@@ -36,12 +37,12 @@ final class SeveralMasters implements AutoCloseable {
     }
 
     /** Each with a free port two above it, for the registry. */
-    private static List<Place> freePlaces(int count) throws IOException {
-        var free = new ArrayList<Place>();
+    private static List<MasterAddress> freePlaces(int count) throws IOException {
+        var free = new ArrayList<MasterAddress>();
         while (free.size() < count) {
             int port = RunningMaster.freePort();
             try (var registry = new ServerSocket(port + 2, 1, InetAddress.getLoopbackAddress())) {
-                var place = new Place("127.0.0.1", registry.getLocalPort() - 2);
+                var place = new MasterAddress("127.0.0.1", registry.getLocalPort() - 2);
                 if (free.stream().allMatch(other -> Math.abs(other.port() - place.port()) > 2)) {
                     free.add(place);
                 }
@@ -52,7 +53,7 @@ final class SeveralMasters implements AutoCloseable {
         return free;
     }
 
-    RunningMaster start(Place place) throws IOException {
+    RunningMaster start(MasterAddress place) throws IOException {
         var config = RunningMaster.config(data.resolve("m" + place.port()), plugins.apply(place))
                 .listeningOn(HttpConfig.on(place.host(), place.port()))
                 .among(places);
@@ -62,7 +63,7 @@ final class SeveralMasters implements AutoCloseable {
     }
 
     /** The one that leads, once one does and its plugins run. */
-    Place leader() {
+    MasterAddress leader() {
         Eventually.so(
                 "a master leads",
                 () -> running.values().stream()
@@ -74,16 +75,16 @@ final class SeveralMasters implements AutoCloseable {
                 .orElseThrow();
     }
 
-    List<Place> standbys() {
+    List<MasterAddress> standbys() {
         var leader = leader();
         return running.keySet().stream().filter(place -> !place.equals(leader)).toList();
     }
 
-    RunningMaster at(Place place) {
+    RunningMaster at(MasterAddress place) {
         return running.get(place);
     }
 
-    void end(Place place) {
+    void end(MasterAddress place) {
         running.remove(place).close();
     }
 

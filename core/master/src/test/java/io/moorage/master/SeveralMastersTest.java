@@ -10,12 +10,12 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.link.Capabilities;
-import io.moorage.master.MasterGroup.Place;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
+import io.moorage.master.peers.MasterAddress;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -44,9 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What clients see of three masters, whichever they ask, and of the end of the one that leads. */
 class SeveralMastersTest {
-    private final Map<Place, TestFramework> keepers = new HashMap<>();
+    private final Map<MasterAddress, TestFramework> keepers = new HashMap<>();
 
-    private Map<String, TestFramework> keeper(Place place) {
+    private Map<String, TestFramework> keeper(MasterAddress place) {
         var keeper = new TestFramework("keeper")
                 .answering(delivery -> delivery.event() instanceof SchedulerEvent.Subscribed
                         ? Batch.of(new SchedulerCall.Put("key", Blob.utf8("value")))
@@ -248,16 +248,16 @@ class SeveralMastersTest {
     @Test
     void shouldSayWhatIsWrongWithAListOfMasters() throws IOException {
         // given
-        var one = new Place("127.0.0.1", 5050);
-        var two = new Place("127.0.0.1", 5060);
-        var three = new Place("no-such-host.invalid", 5050);
+        var one = new MasterAddress("127.0.0.1", 5050);
+        var two = new MasterAddress("127.0.0.1", 5060);
+        var three = new MasterAddress("no-such-host.invalid", 5050);
         var http = HttpConfig.on("127.0.0.1", 5050);
 
         // when, then
         assertThat(MasterGroup.of(List.of(two, three, one), http).own()).isEqualTo(one);
         assertThat(MasterConfig.in(Path.of("data"))
                         .listeningOn(HttpConfig.on("0.0.0.0", 5050))
-                        .among(List.of(two, three, new Place("localhost", 5050)))
+                        .among(List.of(two, three, new MasterAddress("localhost", 5050)))
                         .http()
                         .hostname())
                 .isEqualTo("localhost");

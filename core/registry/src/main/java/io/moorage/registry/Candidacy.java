@@ -1,25 +1,26 @@
 package io.moorage.registry;
 
-import java.util.Map;
-import java.util.Optional;
-import org.apache.ratis.server.RaftServer;
-import java.util.function.Predicate;
-import org.slf4j.Logger;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.List;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.slf4j.LoggerFactory;
-import org.apache.ratis.server.protocol.TermIndex;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.HashMap;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * A follower's attempt to replace one leader. An election started on request skips Ratis' pre-vote, so this class polls the
  * other followers first: an isolated member must not raise the term.
@@ -72,10 +73,11 @@ final class Candidacy {
     private void startWithMajority(Predicate<RaftPeerId> supports, String reason) throws IOException {
         if (RaftPeers.isMajority(division.getRaftConf(), supports.or(division.getId()::equals))) {
             // Ratis rejects the request if the term or the leader has changed in the meantime.
-            var reply = division.getRaftServer().startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
-                    .setServerRequest(header(leader, division.getId()))
-                    .setLeaderLastEntry(lastEntry().toProto())
-                    .build());
+            var reply = division.getRaftServer()
+                    .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+                            .setServerRequest(header(leader, division.getId()))
+                            .setLeaderLastEntry(lastEntry().toProto())
+                            .build());
             if (reply.getServerReply().getSuccess()) {
                 LOG.info("Started an election: leader '{}' {}.", leader, reason);
             }
@@ -85,7 +87,8 @@ final class Candidacy {
     private Map<RaftPeerId, RequestVoteReplyProto> poll(TermIndex last) throws InterruptedException {
         var replies = new ConcurrentHashMap<RaftPeerId, RequestVoteReplyProto>();
         var calls = otherFollowers().stream()
-                .map(peer -> Thread.startVirtualThread(() -> preVote(peer, last).ifPresent(reply -> replies.put(peer, reply))))
+                .map(peer -> Thread.startVirtualThread(
+                        () -> preVote(peer, last).ifPresent(reply -> replies.put(peer, reply))))
                 .toList();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
         for (var call : calls) {
@@ -117,7 +120,8 @@ final class Candidacy {
         return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(from.toByteString())
                 .setReplyId(to.toByteString())
-                .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(division.getMemberId().getGroupId().toByteString()));
+                .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                        .setId(division.getMemberId().getGroupId().toByteString()));
     }
 
     private TermIndex lastEntry() {

@@ -1,18 +1,19 @@
 package io.moorage.registry;
 
-import java.util.Comparator;
-import io.moorage.registry.RegistryConfig.Member;
-import java.util.Map;
-import org.apache.ratis.server.RaftServer;
 import io.moorage.api.ClusterId;
+import io.moorage.registry.RegistryConfig.Member;
 import java.io.IOException;
-import org.apache.ratis.protocol.ClientId;
+import java.util.Comparator;
 import java.util.List;
-import org.apache.ratis.protocol.RaftClientReply;
+import java.util.Map;
 import java.util.stream.Collectors;
-import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+
 /** Reads and changes the members and the leader of a running Raft group. Changes block, and work only on the leader. */
 public final class GroupAdmin {
     private static final long HANDOVER_MILLIS = 3_000;
@@ -36,7 +37,11 @@ public final class GroupAdmin {
         var members = division.getRaftConf().getAllPeers().stream()
                 .map(peer -> peer.getId().equals(division.getId()) ? self : RaftPeers.member(peer))
                 .toList();
-        return new GroupView(clusterId, term, self, members,
+        return new GroupView(
+                clusterId,
+                term,
+                self,
+                members,
                 members.stream().filter(member -> member.name().equals(leader)).findFirst());
     }
 
@@ -45,7 +50,9 @@ public final class GroupAdmin {
         long committed = division.getRaftLog().getLastCommittedIndex();
         return lease.followers(division).stream()
                 .filter(follower -> follower.getMatchIndex() >= 0)
-                .collect(Collectors.toMap(follower -> follower.getId().toString(), follower -> Math.max(0, committed - follower.getMatchIndex())));
+                .collect(Collectors.toMap(
+                        follower -> follower.getId().toString(),
+                        follower -> Math.max(0, committed - follower.getMatchIndex())));
     }
 
     /** Replaces the members, unless they differ from those expected. A new member votes only after it has caught up. */
@@ -55,18 +62,31 @@ public final class GroupAdmin {
                 .setServersInCurrentConf(expected.stream().map(RaftPeers::peer).toList())
                 .setServersInNewConf(members.stream().map(RaftPeers::peer).toList())
                 .build();
-        check(division.getRaftServer().setConfiguration(new SetConfigurationRequest(
-                ClientId.randomId(), division.getId(), division.getMemberId().getGroupId(), 0, arguments)));
+        check(division.getRaftServer()
+                .setConfiguration(new SetConfigurationRequest(
+                        ClientId.randomId(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        0,
+                        arguments)));
     }
 
     /** Transfers leadership to the most up-to-date responsive follower, if this member leads and has one. */
     public void handOver() throws IOException {
         var successor = lease.followers(division).stream()
-                .filter(follower -> follower.getLastRpcResponseTime().elapsedTimeMs() < RaftSettings.ELECTION_MILLIS_MIN)
-                .max(Comparator.comparingLong(FollowerInfo::getMatchIndex).thenComparing(FollowerInfo::getLastRpcResponseTime));
+                .filter(follower ->
+                        follower.getLastRpcResponseTime().elapsedTimeMs() < RaftSettings.ELECTION_MILLIS_MIN)
+                .max(Comparator.comparingLong(FollowerInfo::getMatchIndex)
+                        .thenComparing(FollowerInfo::getLastRpcResponseTime));
         if (division.getInfo().isLeader() && successor.isPresent()) {
-            check(division.getRaftServer().transferLeadership(new TransferLeadershipRequest(
-                    ClientId.randomId(), division.getId(), division.getMemberId().getGroupId(), 0, successor.get().getId(), HANDOVER_MILLIS)));
+            check(division.getRaftServer()
+                    .transferLeadership(new TransferLeadershipRequest(
+                            ClientId.randomId(),
+                            division.getId(),
+                            division.getMemberId().getGroupId(),
+                            0,
+                            successor.get().getId(),
+                            HANDOVER_MILLIS)));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.moorage.registry;
 
-import java.util.List;
 import io.moorage.api.ClusterId;
 import io.moorage.registry.RegistryConfig.Member;
+import java.util.List;
 import java.util.Optional;
+
 /**
  * The Raft group as one member knows it.
  *

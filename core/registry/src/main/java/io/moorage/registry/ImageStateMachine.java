@@ -45,7 +45,7 @@ final class ImageStateMachine extends BaseStateMachine {
 
         void leadershipEnded();
 
-void membersChanged();
+        void membersChanged();
 
         void snapshotDue();
 
@@ -209,7 +209,7 @@ void membersChanged();
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         configurationTerm = term;
-events.membersChanged();
+        events.membersChanged();
     }
 
     @Override

@@ -1,16 +1,17 @@
 package io.moorage.registry;
 
-import java.net.ConnectException;
 import io.moorage.registry.RegistryConfig.Member;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.io.OutputStream;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
-import java.net.Socket;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+
 /** An idle TCP connection to the leader's Raft port. If it closes and reconnecting is refused, the leader has exited. */
 final class LeaderConnection implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;

@@ -1,13 +1,14 @@
 package io.moorage.registry;
 
-import java.util.Optional;
-import org.apache.ratis.server.RaftServer;
-import org.slf4j.Logger;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.concurrent.Semaphore;
+
 /**
  * A follower's failure detector. Ratis' own timer fires up to twice its random timeout after a failure; it remains the
  * fallback, and is set long enough for a busy machine.

@@ -1,14 +1,15 @@
 package io.moorage.registry;
 
+import java.util.List;
 import java.util.Map;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.List;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The leader's lease, held while a majority has answered recent requests. It counts from when a request was sent, because
  * a paused leader reads old responses when it resumes.

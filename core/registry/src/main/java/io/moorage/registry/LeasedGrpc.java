@@ -18,8 +18,6 @@ import org.apache.ratis.server.leader.LogAppender;
 public final class LeasedGrpc implements RpcType {
     static final String LEASE = "moorage.registry.lease";
 
-    
-
     @Override
     public String name() {
         return LeasedGrpc.class.getName();

@@ -1,7 +1,5 @@
 package io.moorage.registry;
 
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import java.util.Optional;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,10 +9,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,15 +37,15 @@ final class LogScan {
     private static final int CRC_BYTES = Integer.BYTES;
     private static final int TERM_TAG = 1 << 3;
     private static final int INDEX_TAG = 2 << 3;
-private static final int CONFIGURATION_TAG = (LogEntryProto.CONFIGURATIONENTRY_FIELD_NUMBER << 3) | 2;
+    private static final int CONFIGURATION_TAG = (LogEntryProto.CONFIGURATIONENTRY_FIELD_NUMBER << 3) | 2;
 
     private final Path file;
     private final ByteBuffer bytes;
     private long nextIndex;
-private Optional<LogEntryProto> configuration = Optional.empty();
+    private Optional<LogEntryProto> configuration = Optional.empty();
 
-/** The index that follows the log, and the log's last membership entry. */
-record Summary(long nextIndex, Optional<LogEntryProto> configuration) {}
+    /** The index that follows the log, and the log's last membership entry. */
+    record Summary(long nextIndex, Optional<LogEntryProto> configuration) {}
 
     private LogScan(Path file, ByteBuffer bytes, long startIndex) {
         this.file = file;
@@ -61,18 +61,21 @@ record Summary(long nextIndex, Optional<LogEntryProto> configuration) {}
     static Summary verify(Path dir, long snapshotIndex) throws IOException {
         long missing = snapshotIndex + 1;
         var segments = segments(dir);
-Optional<LogEntryProto> configuration = Optional.empty();
+        Optional<LogEntryProto> configuration = Optional.empty();
         for (var segment : segments) {
             if (segment.start() > missing) {
                 throw new IOException(
                         "A segment is missing in '%s': expected entries %d to %d before '%s'. Nothing was changed. %s"
                                 .formatted(dir, missing, segment.start() - 1, segment.file(), REMEDY));
             }
-            var scan = segment.closed() ? verifyClosed(segment) : verifyOpen(segment, segment.equals(segments.getLast()));
+            var scan =
+                    segment.closed() ? verifyClosed(segment) : verifyOpen(segment, segment.equals(segments.getLast()));
             missing = Math.max(missing, scan.nextIndex);
-if (scan.configuration.isPresent()) { configuration = scan.configuration; }
-}
-return new Summary(missing, configuration);
+            if (scan.configuration.isPresent()) {
+                configuration = scan.configuration;
+            }
+        }
+        return new Summary(missing, configuration);
     }
 
     private record Segment(Path file, long start, OptionalLong end) {
@@ -210,18 +213,23 @@ return new Summary(missing, configuration);
             return false;
         }
         rememberConfiguration(bytes.duplicate().limit(end - CRC_BYTES));
-bytes.position(end);
+        bytes.position(end);
         nextIndex++;
         return true;
     }
 
-private void rememberConfiguration(ByteBuffer frame) throws IOException {
-varint(frame);
-var entry = frame.slice();
-long tag = varint(frame);
-while (tag == TERM_TAG || tag == INDEX_TAG) { varint(frame); tag = varint(frame); }
-if (tag == CONFIGURATION_TAG) { configuration = Optional.of(LogEntryProto.parseFrom(entry)); }
-}
+    private void rememberConfiguration(ByteBuffer frame) throws IOException {
+        varint(frame);
+        var entry = frame.slice();
+        long tag = varint(frame);
+        while (tag == TERM_TAG || tag == INDEX_TAG) {
+            varint(frame);
+            tag = varint(frame);
+        }
+        if (tag == CONFIGURATION_TAG) {
+            configuration = Optional.of(LogEntryProto.parseFrom(entry));
+        }
+    }
 
     /** Where the frame ends that starts there and holds an entry of that index or a later one; -1 if none does. */
     private int frameEnd(int start, long indexMin) {

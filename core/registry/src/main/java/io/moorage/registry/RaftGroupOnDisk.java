@@ -1,18 +1,12 @@
 package io.moorage.registry;
 
-import java.util.List;
 import io.moorage.api.ClusterId;
-import io.moorage.registry.RegistryConfig.Member;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.List;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -27,13 +21,11 @@ final class RaftGroupOnDisk {
     private final RegistryConfig config;
     private final ClusterId clusterId;
     private final RaftGroupId id;
-    
 
     RaftGroupOnDisk(RegistryConfig configured, ClusterId clusterId) throws IOException {
-this.config = new StoredMembers(configured.dir(), clusterId).reconcile(configured);
+        this.config = new StoredMembers(configured.dir(), clusterId).reconcile(configured);
         this.clusterId = clusterId;
         this.id = RaftGroupId.valueOf(ClusterIdFile.uuid(clusterId));
-        
     }
 
     ClusterId clusterId() {
@@ -45,7 +37,9 @@ this.config = new StoredMembers(configured.dir(), clusterId).reconcile(configure
     }
 
     /** The configuration after applying the stored membership. */
-RegistryConfig config() { return config; }
+    RegistryConfig config() {
+        return config;
+    }
 
     /** By the JDK's TLS: Netty's own would have to be handed the key, and never asks again. */
     private static GrpcTlsConfig secured(RegistryTls tls) {
@@ -63,7 +57,9 @@ RegistryConfig config() { return config; }
         var parameters = new Parameters();
         parameters.put(LeasedGrpc.LEASE, lease, Lease.class);
         config.tls().ifPresent(tls -> GrpcConfigKeys.TLS.setConf(parameters, secured(tls)));
-        var peers = config.joining() ? List.<RaftPeer>of() : config.members().stream().map(RaftPeers::peer).toList();
+        var peers = config.joining()
+                ? List.<RaftPeer>of()
+                : config.members().stream().map(RaftPeers::peer).toList();
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(config.name()))
                 .setGroup(RaftGroup.valueOf(id, peers))

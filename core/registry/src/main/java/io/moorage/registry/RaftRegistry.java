@@ -1,9 +1,5 @@
 package io.moorage.registry;
 
-import io.moorage.registry.RegistryConfig.Member;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.registry.AppendCallback;
@@ -12,11 +8,15 @@ import io.moorage.engine.registry.CommittedImage;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.registry.RegistryListener;
 import io.moorage.engine.registry.RegistryStatus;
+import io.moorage.registry.RegistryConfig.Member;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,14 +68,20 @@ public final class RaftRegistry implements Registry {
     private final AtomicLong catchUpIndex = new AtomicLong(-1);
 
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
-private volatile Optional<GroupAdmin> admin = Optional.empty();
-private volatile boolean restarting;
-private volatile boolean failed;
+    private volatile Optional<GroupAdmin> admin = Optional.empty();
+    private volatile boolean restarting;
+    private volatile boolean failed;
     private volatile @Nullable Running running;
     private volatile @Nullable DirectoryLock lock;
 
     /** What exists from a start on. */
-    private record Running(ClusterId clusterId, RaftServer server, RaftServer.Division division, Voice voice, CommittedImage image, RegistryListener listener) {
+    private record Running(
+            ClusterId clusterId,
+            RaftServer server,
+            RaftServer.Division division,
+            Voice voice,
+            CommittedImage image,
+            RegistryListener listener) {
         boolean leadsIn(long term) {
             return RaftRegistry.leadsIn(division, term);
         }
@@ -120,8 +126,9 @@ private volatile boolean failed;
         try {
             Files.createDirectories(config.dir());
             lock = DirectoryLock.take(config.dir());
-            var clusterId = new ClusterIdFile(config.dir()).readOrMake(StoredMembers.established(config.dir()) ? Optional.empty() : config.clusterId());
-open(new RaftGroupOnDisk(config, clusterId), image, listener);
+            var clusterId = new ClusterIdFile(config.dir())
+                    .readOrMake(StoredMembers.established(config.dir()) ? Optional.empty() : config.clusterId());
+            open(new RaftGroupOnDisk(config, clusterId), image, listener);
             diskUsage.refresh();
         } catch (IOException | RuntimeException e) {
             close();
@@ -130,57 +137,71 @@ open(new RaftGroupOnDisk(config, clusterId), image, listener);
     }
 
     /** Whether an existing registry directory already knows its members. */
-public static boolean hasMembers(Path dir) throws IOException { return StoredMembers.exist(dir); }
+    public static boolean hasMembers(Path dir) throws IOException {
+        return StoredMembers.exist(dir);
+    }
 
-/** The group's members and leader; empty until the registry has started. */
-public Optional<GroupAdmin> group() { return admin; }
+    /** The group's members and leader; empty until the registry has started. */
+    public Optional<GroupAdmin> group() {
+        return admin;
+    }
 
-/** Registers an observer that runs when the members or the leader may have changed. It must not block. */
-public void onGroupChange(Runnable observer) { observers.add(observer); }
+    /** Registers an observer that runs when the members or the leader may have changed. It must not block. */
+    public void onGroupChange(Runnable observer) {
+        observers.add(observer);
+    }
 
-private void notifyObservers() { observers.forEach(running().voice()::say); }
+    private void notifyObservers() {
+        observers.forEach(running().voice()::say);
+    }
 
-/**
- * Restarts a single master's Raft server under a name and address that other masters can use. This ends the current
- * term and replays the log. If the address is unusable, the server returns to its configured one.
- */
-public synchronized void moveTo(Member self) throws IOException {
-    var now = running();
-    if (closing.get()) { throw new IOException("The registry is closed."); }
-    var moved = config.joiningAs(self);
-    try {
-        restart(now, moved);
-    } catch (IOException | RuntimeException e) {
-        try {
-            restart(running(), config);
-        } catch (IOException | RuntimeException fatal) {
-            new Events().broken(String.valueOf(StartFailure.explain(config, fatal).getMessage()), fatal);
+    /**
+     * Restarts a single master's Raft server under a name and address that other masters can use. This ends the current
+     * term and replays the log. If the address is unusable, the server returns to its configured one.
+     */
+    public synchronized void moveTo(Member self) throws IOException {
+        var now = running();
+        if (closing.get()) {
+            throw new IOException("The registry is closed.");
         }
-        throw StartFailure.explain(moved, e);
+        var moved = config.joiningAs(self);
+        try {
+            restart(now, moved);
+        } catch (IOException | RuntimeException e) {
+            try {
+                restart(running(), config);
+            } catch (IOException | RuntimeException fatal) {
+                new Events()
+                        .broken(
+                                String.valueOf(
+                                        StartFailure.explain(config, fatal).getMessage()),
+                                fatal);
+            }
+            throw StartFailure.explain(moved, e);
+        }
     }
-}
 
-private void restart(Running now, RegistryConfig next) throws IOException {
-    restarting = true;
-    now.voice().notLeading();
-    stop(now);
-    new StoredMembers(config.dir(), now.clusterId()).renameSoleMember(next.self());
-    open(new RaftGroupOnDisk(next, now.clusterId()), now.image(), now.listener());
-    restarting = false;
-}
-
-private void open(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
-    // Ratis' threads inherit being a daemon from the thread that makes them.
-    DaemonThread.call("registry-start", () -> run(group, image, listener));
-    var division = running().division();
-    admin = Optional.of(new GroupAdmin(group.clusterId(), group.config().self(), division, lease));
-    if (!group.config().alone()) {
-        Thread.ofPlatform().name("registry-leader-monitor").daemon().start(new LeaderMonitor(division));
+    private void restart(Running now, RegistryConfig next) throws IOException {
+        restarting = true;
+        now.voice().notLeading();
+        stop(now);
+        new StoredMembers(config.dir(), now.clusterId()).renameSoleMember(next.self());
+        open(new RaftGroupOnDisk(next, now.clusterId()), now.image(), now.listener());
+        restarting = false;
     }
-    notifyObservers();
-}
 
-private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
+    private void open(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
+        // Ratis' threads inherit being a daemon from the thread that makes them.
+        DaemonThread.call("registry-start", () -> run(group, image, listener));
+        var division = running().division();
+        admin = Optional.of(new GroupAdmin(group.clusterId(), group.config().self(), division, lease));
+        if (!group.config().alone()) {
+            Thread.ofPlatform().name("registry-leader-monitor").daemon().start(new LeaderMonitor(division));
+        }
+        notifyObservers();
+    }
+
+    private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
         var events = new Events();
         var stateMachine = new ImageStateMachine(group.clusterId(), image, config.snapshotBytes(), events);
         var server = group.newServer(stateMachine, RaftSettings.of(group.config()), lease);
@@ -400,15 +421,18 @@ private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener l
         @Override
         public void leaderMayHaveChanged() {
             running().voice().doubtLeading();
-notifyObservers(); }
+            notifyObservers();
+        }
 
-@Override
-public void membersChanged() { notifyObservers(); }
+        @Override
+        public void membersChanged() {
+            notifyObservers();
+        }
 
         @Override
         public void leadershipEnded() {
             running().voice().notLeading();
-notifyObservers();
+            notifyObservers();
         }
 
         @Override

@@ -16,13 +16,13 @@ final class RaftSettings {
     static final long ELECTION_MILLIS_MIN = 1_000;
 
     /** A leader steps down after this long without a majority. {@link LeaderMonitor} usually replaces it sooner. */
-static final long ELECTION_MILLIS_MAX = 2_500;
+    static final long ELECTION_MILLIS_MAX = 2_500;
 
-/** Short enough for the lease to outlive one lost heartbeat. */
-static final long HEARTBEAT_MILLIS = 100;
+    /** Short enough for the lease to outlive one lost heartbeat. */
+    static final long HEARTBEAT_MILLIS = 100;
 
     /** Must be the same in every version, because a new leader waits out its predecessor's lease. */
-static final long LEASE_MILLIS = 250;
+    static final long LEASE_MILLIS = 250;
 
     /** The largest command with its envelope and Raft's own fields. */
     static final long ENTRY_BYTES_MAX = Registry.COMMAND_BYTES_MAX + 4 * 1024;
@@ -61,10 +61,10 @@ static final long LEASE_MILLIS = 250;
                 properties, millis(config.alone() ? ALONE_ELECTION_MILLIS_MIN : ELECTION_MILLIS_MIN / 2));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, millis(config.alone() ? ALONE_ELECTION_MILLIS_MAX : ELECTION_MILLIS_MIN));
-// The default of 10 s leaves the cluster without a leader if the one that stepped down has the longest log.
-RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(ELECTION_MILLIS_MIN));
-// A new member does not respond while it loads a large snapshot.
-RaftServerConfigKeys.setStagingTimeout(properties, millis(30_000));
+        // The default of 10 s leaves the cluster without a leader if the one that stepped down has the longest log.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(ELECTION_MILLIS_MIN));
+        // A new member does not respond while it loads a large snapshot.
+        RaftServerConfigKeys.setStagingTimeout(properties, millis(30_000));
         // The default waits 5 s after some failures, which a restarted follower then lags behind.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10,200ms,100000");
     }

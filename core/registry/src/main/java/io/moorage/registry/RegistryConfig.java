@@ -28,7 +28,8 @@ public record RegistryConfig(
         Optional<ClusterId> clusterId,
         long snapshotEntries,
         long snapshotBytes,
-        Optional<RegistryTls> tls, boolean joining) {
+        Optional<RegistryTls> tls,
+        boolean joining) {
 
     /** Replays at most this many entries at start. */
     public static final long SNAPSHOT_ENTRIES = 50_000;
@@ -105,16 +106,19 @@ public record RegistryConfig(
 
     /** The same, speaking TLS if there is any. */
     public RegistryConfig secured(Optional<RegistryTls> other) {
-        return new RegistryConfig(dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, other, joining); }
+        return new RegistryConfig(
+                dir, name, bindHost, members, clusterId, snapshotEntries, snapshotBytes, other, joining);
+    }
 
-/** A master that never founds a group. The cluster ID is required if the directory is empty. */
-public static RegistryConfig joining(Path dir, Member self, Optional<ClusterId> clusterId) {
-return of(dir, List.of(self), self.name(), clusterId).joiningAs(self);
-}
+    /** A master that never founds a group. The cluster ID is required if the directory is empty. */
+    public static RegistryConfig joining(Path dir, Member self, Optional<ClusterId> clusterId) {
+        return of(dir, List.of(self), self.name(), clusterId).joiningAs(self);
+    }
 
-RegistryConfig joiningAs(Member self) {
-return new RegistryConfig(dir, self.name(), self.host(), List.of(self), clusterId, snapshotEntries, snapshotBytes, tls, true);
-}
+    RegistryConfig joiningAs(Member self) {
+        return new RegistryConfig(
+                dir, self.name(), self.host(), List.of(self), clusterId, snapshotEntries, snapshotBytes, tls, true);
+    }
 
     Member self() {
         return members.stream()

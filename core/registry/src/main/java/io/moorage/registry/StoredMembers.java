@@ -1,15 +1,16 @@
 package io.moorage.registry;
 
-import io.moorage.registry.RegistryConfig.Member;
-import java.util.Optional;
-import java.nio.file.Files;
 import io.moorage.api.ClusterId;
+import io.moorage.registry.RegistryConfig.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+
 /**
  * The membership in a registry directory, which overrides the configured one. The file {@code member} records which member
  * the directory belongs to; a single master has none.
@@ -34,8 +35,13 @@ final class StoredMembers {
                 : new LogScan.Summary(0, Optional.empty());
         nextIndex = log.nextIndex();
         // Ratis rewrites the file during every replay, so after a crash it can be older than the log.
-        members = log.configuration().filter(logged -> logged.getIndex() >= applied.getIndex()).orElse(applied)
-                .getConfigurationEntry().getPeersList().stream()
+        members = log
+                .configuration()
+                .filter(logged -> logged.getIndex() >= applied.getIndex())
+                .orElse(applied)
+                .getConfigurationEntry()
+                .getPeersList()
+                .stream()
                 .map(peer -> RaftPeers.member(peer.getId().toStringUtf8(), peer.getAddress()))
                 .toList();
     }
@@ -43,7 +49,8 @@ final class StoredMembers {
     /** Whether the directory has ever applied a membership. */
     static boolean exist(Path dir) throws IOException {
         try (var children = Files.list(dir)) {
-            return children.anyMatch(child -> Files.exists(child.resolve("current").resolve(CONFIGURATION)));
+            return children.anyMatch(
+                    child -> Files.exists(child.resolve("current").resolve(CONFIGURATION)));
         }
     }
 
@@ -61,8 +68,10 @@ final class StoredMembers {
                 return config;
             }
             if (!config.alone() && !config.self().equals(owner.get())) {
-                throw new IOException("This master is configured as %s, but according to '%s' its data belongs to %s. To move a master, remove it and add it again with an empty data directory."
-                        .formatted(describe(List.of(config.self())), memberFile, describe(List.of(owner.get()))));
+                throw new IOException(
+                        "This master is configured as %s, but according to '%s' its data belongs to %s. To move a master, remove it and add it again with an empty data directory."
+                                .formatted(
+                                        describe(List.of(config.self())), memberFile, describe(List.of(owner.get()))));
             }
             return config.joiningAs(owner.get());
         }
@@ -72,12 +81,23 @@ final class StoredMembers {
             }
             return config;
         }
-        boolean matches = config.joining() ? members.contains(config.self()) : describe(members).equals(describe(config.members()));
+        boolean matches = config.joining()
+                ? members.contains(config.self())
+                : describe(members).equals(describe(config.members()));
         if (!members.isEmpty() && !matches) {
-            throw new IOException("This master is configured with members %s, but according to '%s' its registry has members %s. Start it as before, and change the members with 'moor masters add' or 'moor masters remove'."
-                    .formatted(describe(config.members()), configurationFile, describe(members)));
+            throw new IOException(
+                    "This master is configured with members %s, but according to '%s' its registry has members %s. Start it as before, and change the members with 'moor masters add' or 'moor masters remove'."
+                            .formatted(describe(config.members()), configurationFile, describe(members)));
         }
-        Directories.replace(memberFile, "%s\n%s\n%s:%d\n".formatted(TITLE, config.name(), config.self().host(), config.self().port()).getBytes(StandardCharsets.UTF_8));
+        Directories.replace(
+                memberFile,
+                "%s\n%s\n%s:%d\n"
+                        .formatted(
+                                TITLE,
+                                config.name(),
+                                config.self().host(),
+                                config.self().port())
+                        .getBytes(StandardCharsets.UTF_8));
         return config;
     }
 
@@ -87,10 +107,14 @@ final class StoredMembers {
             throw new IOException("Cannot rename a member of the group %s.".formatted(describe(members)));
         }
         Files.deleteIfExists(memberFile);
-        Directories.replace(configurationFile, LogEntryProto.newBuilder()
-                .setIndex(nextIndex)
-                .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(RaftPeers.peer(member).getRaftPeerProto()))
-                .build().toByteArray());
+        Directories.replace(
+                configurationFile,
+                LogEntryProto.newBuilder()
+                        .setIndex(nextIndex)
+                        .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                                .addPeers(RaftPeers.peer(member).getRaftPeerProto()))
+                        .build()
+                        .toByteArray());
     }
 
     private Optional<Member> readOwner() throws IOException {
@@ -98,7 +122,9 @@ final class StoredMembers {
             return Optional.empty();
         }
         var lines = Files.readAllLines(memberFile);
-        if (lines.size() != 3 || !lines.getFirst().equals(TITLE) || !lines.getLast().matches(".+:\\d{1,5}")) {
+        if (lines.size() != 3
+                || !lines.getFirst().equals(TITLE)
+                || !lines.getLast().matches(".+:\\d{1,5}")) {
             throw corrupt(memberFile, "expected '%s', a name and an address".formatted(TITLE));
         }
         return Optional.of(RaftPeers.member(lines.get(1), lines.get(2)));
@@ -106,17 +132,24 @@ final class StoredMembers {
 
     private LogEntryProto readConfiguration() throws IOException {
         try {
-            return Files.exists(configurationFile) ? LogEntryProto.parseFrom(Files.readAllBytes(configurationFile)) : LogEntryProto.getDefaultInstance();
+            return Files.exists(configurationFile)
+                    ? LogEntryProto.parseFrom(Files.readAllBytes(configurationFile))
+                    : LogEntryProto.getDefaultInstance();
         } catch (IOException e) {
             throw corrupt(configurationFile, String.valueOf(e.getMessage()));
         }
     }
 
     private static IOException corrupt(Path file, String cause) {
-        return new IOException("'%s' is corrupt (%s). Restore the registry directory from a backup, or empty it on this master if the other masters are healthy.".formatted(file, cause));
+        return new IOException(
+                "'%s' is corrupt (%s). Restore the registry directory from a backup, or empty it on this master if the other masters are healthy."
+                        .formatted(file, cause));
     }
 
     private static List<String> describe(List<Member> members) {
-        return members.stream().map(member -> "%s=%s:%d".formatted(member.name(), member.host(), member.port())).sorted().toList();
+        return members.stream()
+                .map(member -> "%s=%s:%d".formatted(member.name(), member.host(), member.port()))
+                .sorted()
+                .toList();
     }
 }

@@ -1,26 +1,26 @@
 package io.moorage.registry;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Tag;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.Optional;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.registry.RegistryConfig.Member;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,56 +195,60 @@ class RaftRegistryGroupTest {
     }
 
     @Test
-void shouldWaitOutThePreviousLeaseAfterAnEarlyElection() throws Exception {
-    var group = beginAll();
-    var old = leader(group);
-    old.append("before");
-    long start = System.nanoTime();
+    void shouldWaitOutThePreviousLeaseAfterAnEarlyElection() throws Exception {
+        var group = beginAll();
+        var old = leader(group);
+        old.append("before");
+        long start = System.nanoTime();
 
-    old.registry.group().orElseThrow().handOver();
-    var next = leader(without(group, old));
-    RegistryFolder.await(next.registry::holdsLease);
+        old.registry.group().orElseThrow().handOver();
+        var next = leader(without(group, old));
+        RegistryFolder.await(next.registry::holdsLease);
 
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(RaftSettings.LEASE_MILLIS));
-    assertThat(old.registry.holdsLease()).isFalse();
-    assertThat(next.texts()).containsExactly("before");
-}
-
-@Test
-@Tag("full")
-@Tag("faults")
-void shouldGrowASingleMemberAndRememberTheGroupAfterARestart() throws Exception {
-    // given
-    var single = RegistryConfig.alone(folder.resolve("m1"), "master", "127.0.0.1", RegistryFolder.freePort()).snapshotAfter(SNAPSHOT_ENTRIES, Long.MAX_VALUE);
-    var first = OneLife.begin(single);
-    lives.add(first);
-    leader(lives).appendNumbers(0, 30);
-    var id = first.registry.clusterId();
-    try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        assertThatThrownBy(() -> first.registry.moveTo(new Member("m1", "127.0.0.1", taken.getLocalPort()))).hasMessageContaining("already in use");
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isGreaterThan(Duration.ofMillis(RaftSettings.LEASE_MILLIS));
+        assertThat(old.registry.holdsLease()).isFalse();
+        assertThat(next.texts()).containsExactly("before");
     }
-    RegistryFolder.await(first.registry::holdsLease);
 
-    // when
-    first.registry.moveTo(members.getFirst());
-    RegistryFolder.await(first.registry::holdsLease);
-    for (int i = 1; i < 3; i++) {
-        lives.add(OneLife.begin(RegistryConfig.joining(folder.resolve(members.get(i).name()), members.get(i), Optional.of(id))));
-        first.registry.group().orElseThrow().setMembers(members.subList(0, i), members.subList(0, i + 1));
+    @Test
+    @Tag("full")
+    @Tag("faults")
+    void shouldGrowASingleMemberAndRememberTheGroupAfterARestart() throws Exception {
+        // given
+        var single = RegistryConfig.alone(folder.resolve("m1"), "master", "127.0.0.1", RegistryFolder.freePort())
+                .snapshotAfter(SNAPSHOT_ENTRIES, Long.MAX_VALUE);
+        var first = OneLife.begin(single);
+        lives.add(first);
+        leader(lives).appendNumbers(0, 30);
+        var id = first.registry.clusterId();
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(() -> first.registry.moveTo(new Member("m1", "127.0.0.1", taken.getLocalPort())))
+                    .hasMessageContaining("already in use");
+        }
+        RegistryFolder.await(first.registry::holdsLease);
+
+        // when
+        first.registry.moveTo(members.getFirst());
+        RegistryFolder.await(first.registry::holdsLease);
+        for (int i = 1; i < 3; i++) {
+            lives.add(OneLife.begin(
+                    RegistryConfig.joining(folder.resolve(members.get(i).name()), members.get(i), Optional.of(id))));
+            first.registry.group().orElseThrow().setMembers(members.subList(0, i), members.subList(0, i + 1));
+        }
+        first.close();
+        leader(without(lives, first)).append("after");
+        var back = OneLife.begin(single);
+        lives.add(back);
+
+        // then
+        RegistryFolder.await(() -> back.image.size() == 31);
+        assertThat(back.registry.clusterId()).isEqualTo(id);
+        assertThat(back.registry.group().orElseThrow().view().members()).hasSameElementsAs(members);
+        assertThat(first.listener.failure()).isEmpty();
     }
-    first.close();
-    leader(without(lives, first)).append("after");
-    var back = OneLife.begin(single);
-    lives.add(back);
 
-    // then
-    RegistryFolder.await(() -> back.image.size() == 31);
-    assertThat(back.registry.clusterId()).isEqualTo(id);
-    assertThat(back.registry.group().orElseThrow().view().members()).hasSameElementsAs(members);
-    assertThat(first.listener.failure()).isEmpty();
-}
-
-private static void erase(Path dir) throws IOException {
+    private static void erase(Path dir) throws IOException {
         try (var files = Files.walk(dir)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

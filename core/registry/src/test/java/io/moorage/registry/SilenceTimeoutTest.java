@@ -1,7 +1,9 @@
 package io.moorage.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
+
 class SilenceTimeoutTest {
     private final SilenceTimeout timeout = new SilenceTimeout();
 

@@ -2,9 +2,9 @@ package io.moorage.cli.host;
 
 import io.moorage.api.PluginId;
 import io.moorage.engine.AllocationConfig;
-import io.moorage.master.MasterGroup;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.ChosenAllocator;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +23,7 @@ import java.util.Set;
  * @param allocator the plugin that decides in place of the bundled allocator
  * @param identity who is asked who they are, and what they may
  * @param masters all of the cluster with this one among them; none if it is alone
+ * @param joining whether {@code masters} are those of a running cluster that this master is to be added to
  */
 public record MasterFlags(
         HttpConfig http,
@@ -34,23 +35,36 @@ public record MasterFlags(
         Optional<Duration> preemptAfter,
         Optional<ChosenAllocator> allocator,
         IdentityConfig identity,
-        List<MasterGroup.Place> masters) {
+        List<MasterAddress> masters,
+        boolean joining) {
     public MasterFlags {
         trusted = Set.copyOf(trusted);
         masters = List.copyOf(masters);
     }
 
+    /** Parses the comma-separated addresses of a flag. */
+    public static List<MasterAddress> addresses(String text, String flag) {
+        return io.moorage.cli.client.MasterAddress.parseAll(text, flag).stream()
+                .map(address -> new MasterAddress(address.host(), address.port()))
+                .toList();
+    }
+
     /** The same as one of several masters. */
-    public MasterFlags among(List<MasterGroup.Place> all) {
-        return with(http, all);
+    public MasterFlags among(List<MasterAddress> all) {
+        return with(http, all, false);
+    }
+
+    /** The same as a master that is to be added to the cluster of the given masters. */
+    public MasterFlags join(List<MasterAddress> existing) {
+        return with(http, existing, true);
     }
 
     /** The same with other names in what tools of Mesos read. */
     public MasterFlags shownAs(HttpConfig.Shown shown) {
-        return with(http.shownAs(shown), masters);
+        return with(http.shownAs(shown), masters, joining);
     }
 
-    private MasterFlags with(HttpConfig otherHttp, List<MasterGroup.Place> otherMasters) {
+    private MasterFlags with(HttpConfig otherHttp, List<MasterAddress> otherMasters, boolean joins) {
         return new MasterFlags(
                 otherHttp,
                 trusted,
@@ -61,6 +75,7 @@ public record MasterFlags(
                 preemptAfter,
                 allocator,
                 identity,
-                otherMasters);
+                otherMasters,
+                joins);
     }
 }

@@ -35,7 +35,11 @@ final class MasterPart {
                     .withAllocator(flags.allocator())
                     .asking(flags.identity())
                     .withPlugins(new MasterConfig.Plugins(bundled(surroundings), Map.of(), Map.of(), flags.trusted()));
-            var master = Master.start(flags.masters().isEmpty() ? config : config.among(flags.masters()), log);
+            var master = Master.start(
+                    flags.masters().isEmpty()
+                            ? config
+                            : flags.joining() ? config.joining(flags.masters()) : config.among(flags.masters()),
+                    log);
             if (flags.identity().secret().isPresent()) {
                 new Authorities(surroundings)
                         .remember(Certificates.parse(Files.readString(data.resolve("authority.pem"))));

@@ -1,6 +1,7 @@
 package io.moorage.master.http;
 
 import io.moorage.master.identity.Door;
+import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.trust.MasterTrust;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

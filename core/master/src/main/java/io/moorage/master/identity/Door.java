@@ -71,6 +71,7 @@ public record Door(String path, Kind kind, Optional<Action> needs) {
                     of(Kind.PUBLIC, "/moorage/v1/cluster/authority"),
                     of(Kind.LINK, "/moorage/v1/cluster/join", "/moorage/v1/cluster/renewal"),
                     of(Kind.LINK, "/moorage/v1/agent", HostProtocol.PATH),
+                    of(Kind.LINK, "/moorage/v1/agent/leader", "/moorage/v1/peer/*"),
                     needing(Action.GET_ENDPOINT, Kind.NATIVE, "/metrics"),
                     of(Kind.NATIVE, "/moorage/v1/*"),
                     of(Kind.MESOS_FRAMEWORKS, "/api/v1/scheduler", "/master/api/v1/scheduler"),

@@ -1,21 +1,21 @@
 package io.moorage.master.peers;
 
-import java.util.Comparator;
-import io.moorage.registry.RegistryConfig.Member;
-import io.moorage.trust.PeerRole;
-import io.vertx.ext.web.RoutingContext;
-import java.util.Optional;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import io.moorage.api.ClusterId;
-import io.moorage.master.http.MasterClientOptions;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
-import io.vertx.core.json.JsonObject;
-import java.util.function.Supplier;
-import java.security.cert.CertificateException;
 import io.moorage.registry.GroupView;
+import io.moorage.registry.RegistryConfig.Member;
 import io.moorage.trust.MasterTrust;
+import io.moorage.trust.PeerRole;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.security.cert.CertificateException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
 /** The current masters of the cluster. Thread-safe; no method blocks. */
 public final class Peers {
     /** The prefix of routes that only masters may call. */
@@ -44,8 +44,16 @@ public final class Peers {
 
     /** All masters, sorted. Only this one while it is starting or waiting to be added. */
     public List<MasterAddress> members() {
-        return joined().map(view -> view.members().stream().map(this::address).sorted(Comparator.comparing(MasterAddress::toString)).toList())
+        return joined().map(view -> view.members().stream()
+                        .map(this::address)
+                        .sorted(Comparator.comparing(MasterAddress::toString))
+                        .toList())
                 .orElseGet(() -> List.of(self()));
+    }
+
+    /** The members as {@code HOST:PORT}. */
+    public List<String> addresses() {
+        return members().stream().map(MasterAddress::toString).toList();
     }
 
     public List<MasterAddress> others() {
@@ -97,7 +105,9 @@ public final class Peers {
     public void requireMaster(RoutingContext context) {
         try {
             if (trust.isPresent()) {
-                trust.get().trusting(PeerRole.MASTER).verify(context.request().sslSession().getPeerCertificates());
+                trust.get()
+                        .trusting(PeerRole.MASTER)
+                        .verify(context.request().sslSession().getPeerCertificates());
             }
         } catch (CertificateException | SSLPeerUnverifiedException e) {
             context.response().setStatusCode(403);

@@ -1,4 +1,4 @@
-package io.moorage.master.http;
+package io.moorage.master.peers;
 
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.PeerRole;

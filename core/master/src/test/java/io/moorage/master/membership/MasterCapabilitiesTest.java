@@ -1,13 +1,12 @@
-package io.moorage.master;
+package io.moorage.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.link.Capabilities;
-import io.moorage.master.MasterGroup.Place;
+import io.moorage.master.peers.MasterAddress;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +16,10 @@ class MasterCapabilitiesTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = vertx.createHttpClient();
-    private final Place own = listen();
-    private final Place second = listen();
-    private final Place third = listen();
-    private final MasterCapabilities capabilities =
-            new MasterCapabilities(Optional.of(new MasterGroup(List.of(own, second, third), own)));
+
+    private final MasterAddress second = listen();
+    private final MasterAddress third = listen();
+    private final MasterCapabilities capabilities = new MasterCapabilities(() -> List.of(second, third));
     private volatile String response = "";
 
     @AfterEach
@@ -50,14 +48,15 @@ class MasterCapabilitiesTest {
         assertThat(capabilities.of(second)).containsExactly("capabilities", "unknown");
     }
 
-    private void poll(Place place, String body) {
+    private void poll(MasterAddress place, String body) {
         response = body;
         capabilities.poll(client, place).await();
     }
 
-    private Place listen() {
+    private MasterAddress listen() {
         var server = vertx.createHttpServer()
                 .requestHandler(request -> request.response().end(response));
-        return new Place("127.0.0.1", server.listen(0, "127.0.0.1").await().actualPort());
+        return new MasterAddress(
+                "127.0.0.1", server.listen(0, "127.0.0.1").await().actualPort());
     }
 }

@@ -1,0 +1,63 @@
+package io.moorage.master.membership;
+
+import io.moorage.link.Capabilities;
+import io.moorage.master.peers.MasterAddress;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClient;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The capabilities of the other masters, polled from their version endpoints. A master has none until it responds, and
+ * keeps the last known ones while it is down. Standbys poll too, so that a new leader knows those of the failed one.
+ * Thread-safe.
+ */
+final class MasterCapabilities {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(MasterCapabilities.class);
+
+    private final Supplier<List<MasterAddress>> others;
+    private final Map<MasterAddress, Set<String>> known = new ConcurrentHashMap<>();
+
+    MasterCapabilities(Supplier<List<MasterAddress>> others) {
+        this.others = others;
+    }
+
+    Set<String> of(MasterAddress other) {
+        return known.getOrDefault(other, Set.of());
+    }
+
+    void put(MasterAddress other, Collection<String> capabilities) {
+        known.put(other, Capabilities.sorted(capabilities));
+    }
+
+    /** The capabilities that every master has. */
+    Set<String> common() {
+        var common = new HashSet<>(Capabilities.MASTER);
+        others.get().forEach(other -> common.retainAll(of(other)));
+        return common;
+    }
+
+    Future<Void> poll(HttpClient client, MasterAddress other) {
+        return PeerInfo.get(client, other, "/moorage/v1/version", INTERVAL.toMillis())
+                .map(version -> PeerInfo.strings(version, "capabilities"))
+                .andThen(result -> {
+                    if (result.succeeded()) {
+                        put(other, result.result());
+                    } else {
+                        LOG.debug("Cannot read the capabilities of master {}.", other, result.cause());
+                    }
+                })
+                .<Void>mapEmpty()
+                .otherwiseEmpty();
+    }
+}

@@ -1,0 +1,99 @@
+package io.moorage.master.membership;
+
+import io.moorage.engine.registry.Registry;
+import io.moorage.link.Capabilities;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.Peers;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports which master leads and which do not respond, in the API and in the log. */
+final class MasterWatch {
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
+    private static final Logger LOG = LoggerFactory.getLogger(MasterWatch.class);
+
+    private final Peers peers;
+    private final Registry registry;
+    private final MasterCapabilities capabilities;
+    private final Set<MasterAddress> silent = new HashSet<>();
+    private Optional<MasterAddress> leader = Optional.empty();
+
+    MasterWatch(Peers peers, Registry registry, MasterCapabilities capabilities) {
+        this.peers = peers;
+        this.registry = registry;
+        this.capabilities = capabilities;
+    }
+
+    /** Logs what changed since the last call. Called from one thread. */
+    void logChanges() {
+        var now = peers.otherLeader();
+        if (!now.equals(leader) && registry.caughtUp()) {
+            now.ifPresent(other -> LOG.info("Master {} is the leader; this master is on standby.", other));
+            leader = now;
+        }
+        silent.retainAll(peers.others());
+        peers.others().forEach(other -> silence(other).ifPresent(silence -> logSilence(other, silence)));
+    }
+
+    private void logSilence(MasterAddress other, Duration silence) {
+        if (silence.compareTo(SILENCE_MAX) > 0) {
+            if (silent.add(other)) {
+                int count = peers.members().size();
+                LOG.warn(
+                        "Master {} has not responded for {} s. The cluster needs {} of {} masters for a quorum.",
+                        other,
+                        silence.toSeconds(),
+                        count / 2 + 1,
+                        count);
+            }
+        } else if (silent.remove(other)) {
+            LOG.info("Master {} is responding again.", other);
+        }
+    }
+
+    /** Whether a member responded to this leader within the given time. */
+    boolean responded(MasterAddress member, Duration within) {
+        return member.equals(peers.self())
+                || silence(member)
+                        .filter(silence -> silence.compareTo(within) <= 0)
+                        .isPresent();
+    }
+
+    private Optional<Duration> silence(MasterAddress other) {
+        return Optional.ofNullable(
+                registry.status().silences().get(other.member().name()));
+    }
+
+    /** The masters as the leader sees them. */
+    JsonObject json(Map<String, Long> lags) {
+        var all = new JsonArray();
+        for (var member : peers.members()) {
+            var row = new JsonObject().put("address", member.toString());
+            boolean self = member.equals(peers.self());
+            if (responded(member, SILENCE_MAX)) {
+                row.put("state", self ? "LEADS" : "STANDS_BY");
+            } else {
+                row.put("state", "SILENT");
+                silence(member).ifPresent(silence -> row.put("silentMillis", silence.toMillis()));
+            }
+            var lag = self
+                    ? Optional.of(0L)
+                    : Optional.ofNullable(lags.get(member.member().name()));
+            lag.ifPresent(entries -> row.put("lag", entries));
+            all.add(row.put("capabilities", List.copyOf(self ? Capabilities.MASTER : capabilities.of(member))));
+        }
+        var json = new JsonObject().put("masters", all).put("term", peers.term());
+        peers.clusterId().ifPresent(id -> json.put("clusterId", id.value()));
+        return json;
+    }
+}

@@ -1,0 +1,92 @@
+package io.moorage.master.membership;
+
+import io.moorage.engine.registry.Registry;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.Peers;
+import io.moorage.registry.GroupAdmin;
+import io.moorage.registry.RaftRegistry;
+import io.moorage.trust.MasterTrust;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This master's part in the group of masters, from its start to the handover of its leadership. Thread-safe. */
+public final class Membership {
+    public static final int MASTERS_MAX = 7;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+
+    private final Optional<RaftRegistry> raft;
+    private final Peers peers;
+    private final MasterCapabilities capabilities;
+    private final MasterWatch watch;
+    private volatile Optional<MembershipChanges> changes = Optional.empty();
+
+    /** Creates the membership. A registry that is not replicated has this master as its only member. */
+    public Membership(Registry registry, Supplier<MasterAddress> configured, Optional<MasterTrust> trust) {
+        raft = registry instanceof RaftRegistry replicated ? Optional.of(replicated) : Optional.empty();
+        peers = new Peers(() -> group().map(GroupAdmin::view), configured, trust);
+        capabilities = new MasterCapabilities(peers::others);
+        watch = new MasterWatch(peers, registry, capabilities);
+        raft.ifPresent(replicated -> replicated.onGroupChange(peers::refresh));
+    }
+
+    /** Monitors the other masters until Vert.x is closed. The registry must have started. */
+    public void start(Vertx vertx, ListenAddress listen) throws IOException {
+        if (peers.self().port() != listen.port()) {
+            throw new IOException("The other masters know this master as %s, but it listens on port %d."
+                    .formatted(peers.self(), listen.port()));
+        }
+        var client = vertx.createHttpClient(peers.clientOptions());
+        changes = raft.map(registry -> new MembershipChanges(peers, registry, watch, capabilities, client, listen));
+        vertx.setPeriodic(
+                1,
+                MasterCapabilities.INTERVAL.toMillis(),
+                timer -> peers.others().forEach(other -> capabilities.poll(client, other)));
+        vertx.setPeriodic(MasterWatch.INTERVAL.toMillis(), timer -> {
+            peers.refresh(); // Ratis does not report that a follower has lost its leader.
+            watch.logChanges();
+        });
+    }
+
+    public Peers peers() {
+        return peers;
+    }
+
+    /** The capabilities that every master has. */
+    public Set<String> commonCapabilities() {
+        return capabilities.common();
+    }
+
+    /** Empty until this master has started. */
+    public Optional<MembershipChanges> changes() {
+        return changes;
+    }
+
+    /** The masters as the leader sees them. */
+    public JsonObject json() {
+        return watch.json(group().map(GroupAdmin::lags).orElse(Map.of()));
+    }
+
+    /** Hands leadership to another master, if this one leads. Blocks for a few seconds at most. */
+    public void handOver() {
+        var group = group();
+        if (group.isPresent()) {
+            try {
+                group.get().handOver();
+            } catch (IOException e) {
+                LOG.warn("Cannot hand over leadership; the other masters will hold an election: {}", e.getMessage());
+            }
+        }
+    }
+
+    private Optional<GroupAdmin> group() {
+        return raft.flatMap(RaftRegistry::group);
+    }
+}
