@@ -18,6 +18,8 @@ import io.moorage.workload.http.Answer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +45,15 @@ public abstract class TurnScheduler implements Scheduler {
      * @param pathPrefixes the HTTP path prefixes to forward to the scheduler
      */
     public static SchedulerDescription describe(String name, List<String> pathPrefixes) {
-        var capabilities = Set.of(
+        return describe(name, pathPrefixes, Set.of());
+    }
+
+    /** Describes such a framework with additional capabilities. */
+    public static SchedulerDescription describe(
+            String name, List<String> pathPrefixes, Set<FrameworkCapability> additional) {
+        var capabilities = new HashSet<>(additional);
+        Collections.addAll(
+                capabilities,
                 FrameworkCapability.PARTITION_AWARE,
                 FrameworkCapability.TASK_KILLING_STATE,
                 FrameworkCapability.RESERVATION_REFINEMENT);

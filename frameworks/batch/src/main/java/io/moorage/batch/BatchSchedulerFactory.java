@@ -1,5 +1,6 @@
 package io.moorage.batch;
 
+import io.moorage.api.FrameworkCapability;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -7,6 +8,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.batch.http.Api;
 import io.moorage.workload.TurnScheduler;
 import java.util.List;
+import java.util.Set;
 import org.pf4j.Extension;
 
 /** The extension by which the host finds this framework. */
@@ -14,7 +16,7 @@ import org.pf4j.Extension;
 public final class BatchSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("batch", List.of(Api.PATH));
+        return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES));
     }
 
     @Override

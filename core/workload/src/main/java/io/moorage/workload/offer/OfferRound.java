@@ -1,6 +1,7 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
@@ -163,11 +164,18 @@ public final class OfferRound<K, G, W> {
     }
 
     private static long chars(TaskInfo task) {
-        long sum = task.command().value().length();
-        for (var argument : task.command().arguments()) {
+        var command = task.executor()
+                .filter(ExecutorInfo::custom)
+                .map(ExecutorInfo::command)
+                .orElse(task.command());
+        long sum = (long) command.value().length() + task.data().length();
+        for (var argument : command.arguments()) {
             sum += argument.length();
         }
-        for (var entry : task.command().environment().entrySet()) {
+        for (var uri : command.uris()) {
+            sum += uri.value().length();
+        }
+        for (var entry : command.environment().entrySet()) {
             sum += entry.getKey().length() + entry.getValue().length();
         }
         return sum;

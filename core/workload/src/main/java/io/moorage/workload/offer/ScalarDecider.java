@@ -5,7 +5,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import java.util.function.Function;
 
-/** A decider that checks CPUs, memory and disk for one task. Like the master, it compares thousandths. */
+/** A decider that checks the scalar resources of one task. Like the master, it compares thousandths. */
 @Experimental(since = "0.1")
 public final class ScalarDecider<W> implements Decider<W> {
     private final Function<W, Sizes> sizes;
@@ -25,14 +25,22 @@ public final class ScalarDecider<W> implements Decider<W> {
     public Verdict decide(W work, AgentOffer offer) {
         var needed = sizes.apply(work);
         var free = offer.free(claim.apply(work));
-        var cpus = lack(offer, free, Resources.CPUS, needed.cpus(), "%s cpus", Verdict.Reason.CPUS);
+        // These come first: an agent that lacks one will not become suitable when its other tasks finish.
+        for (var other : needed.others().entrySet()) {
+            var name = other.getKey();
+            var reason = name.equals(Resources.GPUS) ? Verdict.Reason.GPUS : Verdict.Reason.OTHER;
+            if (lack(offer, free, name, other.getValue().units(), name, reason) instanceof Verdict.No no) {
+                return no;
+            }
+        }
+        var cpus = lack(offer, free, Resources.CPUS, needed.cpus(), "cpus", Verdict.Reason.CPUS);
         if (cpus instanceof Verdict.No) {
             return cpus;
         }
-        var mem = lack(offer, free, Resources.MEM, needed.mem(), "%s MiB of memory", Verdict.Reason.MEMORY);
+        var mem = lack(offer, free, Resources.MEM, needed.mem(), "MiB of memory", Verdict.Reason.MEMORY);
         return mem instanceof Verdict.No
                 ? mem
-                : lack(offer, free, Resources.DISK, needed.disk(), "%s MiB of disk", Verdict.Reason.DISK);
+                : lack(offer, free, Resources.DISK, needed.disk(), "MiB of disk", Verdict.Reason.DISK);
     }
 
     private static Verdict lack(
@@ -43,8 +51,8 @@ public final class ScalarDecider<W> implements Decider<W> {
                 ? Verdict.YES
                 : new Verdict.No(
                         reason,
-                        "agent '%s' offers %s, but the task needs %s"
-                                .formatted(offer.agentId().value(), unit.formatted(new Scalar(free)), need),
+                        "agent '%s' offers %s %s, but the task needs %s"
+                                .formatted(offer.agentId().value(), new Scalar(free), unit, need),
                         1 - (double) free / need.thousandths());
     }
 }

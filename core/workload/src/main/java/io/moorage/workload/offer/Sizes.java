@@ -2,6 +2,10 @@ package io.moorage.workload.offer;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.Value.Scalar;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The scalar resources of one task.
@@ -9,10 +13,26 @@ import io.moorage.api.Resources;
  * @param cpus the CPUs in cores
  * @param mem the memory in MiB
  * @param disk the disk space in MiB
+ * @param others GPUs and custom resources by name; zero amounts are dropped
  */
 @Experimental(since = "0.1")
-public record Sizes(double cpus, double mem, double disk) {
+public record Sizes(double cpus, double mem, double disk, SortedMap<String, Scalar> others) {
+    public Sizes {
+        var positive = new TreeMap<>(others);
+        positive.values().removeIf(amount -> amount.thousandths() == 0);
+        others = positive.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(positive);
+    }
+
+    public Sizes(double cpus, double mem, double disk) {
+        this(cpus, mem, disk, Collections.emptySortedMap());
+    }
+
+    public int gpus() {
+        return (int) others.getOrDefault(Resources.GPUS, new Scalar(0)).units();
+    }
+
     public Resources toResources() {
-        return Resources.of(cpus, mem, disk);
+        var basic = Resources.of(cpus, mem, disk);
+        return others.isEmpty() ? basic : basic.plus(Resources.of(others));
     }
 }

@@ -33,7 +33,8 @@ public sealed interface Verdict {
         MEMORY,
         DISK,
         PORTS,
-        OTHER
+        OTHER,
+        GPUS
     }
 
     /** Returns the explanation, or an empty string for {@link Yes}. */

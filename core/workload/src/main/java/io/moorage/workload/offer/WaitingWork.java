@@ -57,6 +57,8 @@ public record WaitingWork(
                 .put("cpus", wants.cpus())
                 .put("mem", wants.mem())
                 .put("disk", wants.disk());
+        wants.others()
+                .forEach((name, amount) -> json.withObjectProperty("wants").put(name, amount.units()));
         var said = json.putArray("sentences");
         sentences.forEach(said::add);
         ledger.ifPresent(known -> {

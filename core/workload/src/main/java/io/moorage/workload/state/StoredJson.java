@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Accessors for the fields of stored records. A missing required field causes an {@link IllegalArgumentException}.
@@ -43,6 +46,20 @@ public final class StoredJson {
         return Optional.ofNullable(json.get(name))
                 .filter(JsonNode::isNumber)
                 .map(at -> Instant.ofEpochMilli(at.longValue()));
+    }
+
+    /** Stores a map of strings, unless it is empty. */
+    public static void texts(ObjectNode json, String name, Map<String, String> texts) {
+        if (!texts.isEmpty()) {
+            new TreeMap<>(texts).forEach(json.putObject(name)::put);
+        }
+    }
+
+    public static Map<String, String> texts(JsonNode json, String name) {
+        return json.path(name)
+                .propertyStream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, entry -> entry.getValue().asText()));
     }
 
     private static IllegalArgumentException absent(String name) {

@@ -1,15 +1,17 @@
 package io.moorage.workload.task;
 
+import io.moorage.api.ExecutorReport;
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Acknowledge;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.Turn;
 
 /**
  * A handler of task status updates. Late and duplicate updates have no effect. Each update is acknowledged in the batch
- * that stores its consequences.
+ * that stores its consequences. A custom executor with the same ID as its task is shut down when that task terminates.
  */
 @Experimental(since = "0.1")
 public final class StatusUpdates<I extends LaunchedTask> {
@@ -43,6 +45,13 @@ public final class StatusUpdates<I extends LaunchedTask> {
         if (status.uuid().isPresent() && status.agentId().isPresent()) {
             turn.call(new Acknowledge(
                     status.taskId(), status.agentId().get(), status.uuid().get()));
+        }
+        if (status.state().terminal() && status.agentId().isPresent()) {
+            status.executor()
+                    .map(ExecutorReport::executorId)
+                    .filter(id -> id.value().equals(status.taskId().value()))
+                    .ifPresent(id -> turn.call(
+                            new SchedulerCall.ShutdownExecutor(status.agentId().get(), id)));
         }
         var instance = tracker.find(status.taskId());
         if (instance.isEmpty()) {

@@ -65,7 +65,7 @@ public final class BatchEngine {
                 frameworkId(),
                 job.waiting(),
                 job.definition().claim(),
-                job.definition().sizes(),
+                job.definition().spec().sizes(),
                 steering.ledger(job),
                 refusals(job));
     }

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.workload.LaunchedTask;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * One launch of a task, from its accept to its last status. The record is put beside the accept, and again when it has started; the
@@ -11,6 +12,7 @@ import java.time.Instant;
  *
  * @param ordinal of the task within its job
  * @param launch counts the launches of that task, from 1; part of the id, so no id is used twice
+ * @param location the agent's attributes that constraints compare between tasks
  * @param started whether anybody said that it ran: if nobody did and its agent does not have it, it never reached it
  */
 public record LiveTask(
@@ -19,6 +21,7 @@ public record LiveTask(
         int ordinal,
         int launch,
         AgentId agentId,
+        Map<String, String> location,
         Instant launchedAt,
         boolean started,
         Condition condition)
@@ -41,6 +44,6 @@ public record LiveTask(
 
     LiveTask in(Condition changed) {
         boolean ran = started || changed == Condition.RUNNING;
-        return new LiveTask(taskId, jobId, ordinal, launch, agentId, launchedAt, ran, changed);
+        return new LiveTask(taskId, jobId, ordinal, launch, agentId, location, launchedAt, ran, changed);
     }
 }

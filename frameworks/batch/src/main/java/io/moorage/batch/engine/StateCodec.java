@@ -14,6 +14,7 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobReader;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Result;
+import io.moorage.workload.state.StoredJson;
 import java.util.List;
 
 /**
@@ -63,12 +64,14 @@ final class StateCodec {
     }
 
     static ObjectNode writeTask(LiveTask task) {
-        return begin(VERSION)
+        var json = begin(VERSION)
                 .put("ordinal", task.ordinal())
                 .put("launch", task.launch())
                 .put("agent", task.agentId().value())
                 .put("launchedAt", task.launchedAt().toEpochMilli())
                 .put("started", task.started());
+        StoredJson.texts(json, "location", task.location());
+        return json;
     }
 
     static LiveTask readTask(String jobId, TaskId id, JsonNode json) {
@@ -78,6 +81,7 @@ final class StateCodec {
                 number(json, "ordinal"),
                 number(json, "launch"),
                 new AgentId(text(json, "agent")),
+                StoredJson.texts(json, "location"),
                 time(json, "launchedAt"),
                 json.path("started").asBoolean(),
                 LiveTask.Condition.STAGING);

@@ -11,7 +11,6 @@ import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.OfferLedgers;
-import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
@@ -51,8 +50,7 @@ final class Steering implements EventDispatcher.Planner {
     @Override
     public void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
-        new OfferRound<>(TaskPlacement.MATCHER, ledgers, new TaskPlacement(state, turn), turn, offers)
-                .run(queue.ready());
+        new TaskPlacement(state, ledgers, turn, offers).run(queue.ready());
     }
 
     Optional<OfferLedger> ledger(Job job) {

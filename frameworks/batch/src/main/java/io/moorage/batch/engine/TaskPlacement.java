@@ -1,33 +1,42 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
-import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
-import io.moorage.workload.offer.AttributeDecider;
+import io.moorage.workload.offer.Launchable;
+import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.offer.OfferMatcher;
+import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
-import io.moorage.workload.offer.RuntimeDecider;
-import io.moorage.workload.offer.ScalarDecider;
-import io.moorage.workload.offer.StayingDecider;
+import io.moorage.workload.spec.TaskBuilder;
+import io.moorage.workload.spec.TaskCandidate;
+import io.moorage.workload.spec.TaskCommand;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** Launches tasks on the offers of one event. */
-final class TaskPlacement implements Placement<Job, String, JobDefinition> {
-    static final OfferMatcher<JobDefinition> MATCHER = new OfferMatcher<>(List.of(
-            new RuntimeDecider<>(job -> job.container().isPresent()),
-            new StayingDecider<>(),
-            new AttributeDecider<>(JobDefinition::constraints),
-            new ScalarDecider<>(JobDefinition::sizes, JobDefinition::claim)));
+final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
+    private static final OfferMatcher<TaskCandidate> MATCHER =
+            new OfferMatcher<>(TaskCandidate.<TaskCandidate>deciders("attributes", Function.identity()));
 
     private final BatchState state;
     private final Turn turn;
+    private final OfferRound<Job, String, TaskCandidate> round;
+    private final Map<String, TaskCandidate> candidates = new HashMap<>();
 
-    TaskPlacement(BatchState state, Turn turn) {
+    TaskPlacement(BatchState state, OfferLedgers<String> ledgers, Turn turn, List<Offer> offers) {
         this.state = state;
         this.turn = turn;
+        round = new OfferRound<>(MATCHER, ledgers, this, turn, offers);
+    }
+
+    void run(List<Launchable<Job>> wanted) {
+        round.run(wanted);
     }
 
     @Override
@@ -36,13 +45,19 @@ final class TaskPlacement implements Placement<Job, String, JobDefinition> {
     }
 
     @Override
-    public JobDefinition work(Job job) {
-        return job.definition();
+    public TaskCandidate work(Job job) {
+        return candidates.computeIfAbsent(
+                job.id(),
+                id -> new TaskCandidate(
+                        job.definition().spec(),
+                        Math.min(job.tasks(), job.definition().concurrency()),
+                        round.offers(),
+                        job.live().stream().map(LiveTask::location)));
     }
 
     @Override
-    public RoleClaim claim(JobDefinition job) {
-        return job.claim();
+    public RoleClaim claim(TaskCandidate candidate) {
+        return candidate.spec().claim();
     }
 
     @Override
@@ -50,6 +65,7 @@ final class TaskPlacement implements Placement<Job, String, JobDefinition> {
         int ordinal = job.nextWaiting();
         int launch = job.launches(ordinal) + 1;
         var taskId = job.taskId(ordinal, launch);
+        var location = work(job).place(offer);
         state.launched(
                 job,
                 new LiveTask(
@@ -58,10 +74,25 @@ final class TaskPlacement implements Placement<Job, String, JobDefinition> {
                         ordinal,
                         launch,
                         offer.agentId(),
+                        location,
                         turn.now(),
                         false,
                         LiveTask.Condition.STAGING));
-        return TaskBuilder.build(job, ordinal, taskId, offer.agentId());
+        var work = job.definition().work();
+        var variables = Map.of(
+                "MOORAGE_JOB",
+                job.id(),
+                "MOORAGE_INDEX",
+                Integer.toString(work.range().index(ordinal)),
+                "MOORAGE_COUNT",
+                Integer.toString(job.tasks()),
+                "MOORAGE_TRY",
+                Integer.toString(job.tries(ordinal) + 1),
+                "MOORAGE_TASK_ID",
+                taskId.value());
+        return new TaskBuilder(job.definition().spec(), variables)
+                .command(TaskCommand.ofShell(work.command(ordinal)))
+                .build(taskId, job.id(), offer.agentId());
     }
 
     @Override

@@ -1,23 +1,18 @@
 package io.moorage.batch.model;
 
 import io.moorage.api.Role;
-import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.workload.offer.RoleClaim;
-import io.moorage.workload.offer.Sizes;
-import java.util.Collections;
+import io.moorage.workload.spec.TaskSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * What a user wants to have run, with every default filled in.
  *
  * @param concurrency how many of its tasks may be under way at once
- * @param role whose share of the cluster its tasks live from
+ * @param spec the specification of every task, except for its command
  * @param timeoutSeconds how long one try may take, from its launch; absent means for ever
- * @param container absent for plain processes
  * @param after jobs that must have succeeded before any of its tasks is launched
  * @param forgetAfterSeconds how long after its end it is forgotten by itself; absent means never
  */
@@ -25,13 +20,10 @@ public record JobDefinition(
         String id,
         Work work,
         int concurrency,
-        Sizes sizes,
-        Role role,
+        TaskSpec spec,
         Optional<Integer> timeoutSeconds,
         RetryPolicy retry,
-        Optional<JobContainer> container,
-        SortedMap<String, String> env,
-        List<AttributeConstraint> constraints,
+
         List<String> after,
         Optional<Integer> forgetAfterSeconds) {
     /** The task id is this and at most 30 characters more. It has no dot, so that the task id can be taken apart. */
@@ -40,8 +32,7 @@ public record JobDefinition(
     private static final Pattern LEGAL_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
     public JobDefinition {
-        env = Collections.unmodifiableSortedMap(new TreeMap<>(env));
-        constraints = List.copyOf(constraints);
+
         after = List.copyOf(after);
     }
 
@@ -82,7 +73,11 @@ public record JobDefinition(
     }
 
     public RoleClaim claim() {
-        return RoleClaim.of(role);
+        return spec.claim();
+    }
+
+    public Role role() {
+        return claim().role();
     }
 
     public int tasks() {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.SpecWriter;
 
 /** Writes jobs as {@link JobReader} reads them, every default written out. */
 public final class JobWriter {
@@ -11,6 +13,7 @@ public final class JobWriter {
 
     public static ObjectNode write(JobDefinition job) {
         var json = JsonText.object();
+        var spec = job.spec();
         json.put("id", job.id());
         switch (job.work()) {
             case Work.Indexed indexed ->
@@ -22,24 +25,25 @@ public final class JobWriter {
             }
         }
         json.put("concurrency", job.concurrency());
-        json.put("cpus", job.sizes().cpus());
-        json.put("mem", job.sizes().mem());
-        json.put("disk", job.sizes().disk());
+        json.put("cpus", spec.sizes().cpus());
+        json.put("mem", spec.sizes().mem());
+        json.put("disk", spec.sizes().disk());
         if (!job.role().equals(Role.DEFAULT)) {
             json.put("role", job.role().value());
         }
         job.timeoutSeconds().ifPresent(seconds -> json.put("timeoutSeconds", seconds));
         writeRetry(json.putObject("retry"), job.retry());
-        job.container().ifPresent(container -> writeContainer(json.putObject("container"), container));
-        var env = json.putObject("env");
-        job.env().forEach(env::put);
-        var constraints = json.putArray("constraints");
-        job.constraints()
-                .forEach(c -> constraints
-                        .addArray()
-                        .add(c.attribute())
-                        .add(c.operator().name())
-                        .add(c.value()));
+        spec.container().ifPresent(container -> SpecWriter.container(json, container));
+        SpecWriter.env(json, spec);
+        SpecWriter.constraints(json, spec);
+        SpecWriter.otherResources(json, spec);
+        SpecWriter.userAndExecutor(json, spec);
+        if (!spec.fetch().isEmpty()) {
+            SpecWriter.fetch(json, spec);
+        }
+        if (!spec.network().equals(NetworkSpec.HOST)) {
+            SpecWriter.network(json, spec.network());
+        }
         if (!job.after().isEmpty()) {
             var after = json.putArray("after");
             job.after().forEach(after::add);
@@ -54,24 +58,5 @@ public final class JobWriter {
             var codes = json.putArray("exitCodes");
             retry.exitCodes().forEach(codes::add);
         }
-    }
-
-    private static void writeContainer(ObjectNode json, JobContainer container) {
-        json.put("type", "DOCKER");
-        var docker = json.putObject("docker");
-        docker.put("image", container.image());
-        docker.put("forcePullImage", container.forcePullImage());
-        docker.put("privileged", container.privileged());
-        var parameters = docker.putArray("parameters");
-        container
-                .parameters()
-                .forEach(p -> parameters.addObject().put("key", p.key()).put("value", p.value()));
-        var volumes = json.putArray("volumes");
-        container
-                .volumes()
-                .forEach(v -> volumes.addObject()
-                        .put("containerPath", v.containerPath())
-                        .put("hostPath", v.hostPath())
-                        .put("mode", v.readOnly() ? "RO" : "RW"));
     }
 }

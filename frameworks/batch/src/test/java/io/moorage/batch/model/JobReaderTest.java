@@ -46,10 +46,10 @@ class JobReaderTest {
         // then
         assertThat(job.tasks()).isEqualTo(2);
         assertThat(job.concurrency()).isEqualTo(JobLimits.CONCURRENCY_DEFAULT);
-        assertThat(job.sizes()).isEqualTo(new Sizes(1, 128, 0));
+        assertThat(job.spec().sizes()).isEqualTo(new Sizes(1, 128, 0));
         assertThat(job.retry()).isEqualTo(RetryPolicy.NEVER);
         assertThat(job.timeoutSeconds()).isEmpty();
-        assertThat(job.container()).isEmpty();
+        assertThat(job.spec().container()).isEmpty();
     }
 
     @Test
@@ -112,7 +112,7 @@ class JobReaderTest {
             'env':{'A=B':'x'}              | /env The name 'A=B' must have
             'env':{'A':1}                  | /env/A Must be a string.
             'concurency':3                 | /concurency Unknown field. Valid fields:
-            'constraints':[['a','UNIQUE']] | /constraints Invalid constraint ["a","UNIQUE"]
+            'constraints':[['a','NEAR']]   | /constraints/0 Unknown operator 'NEAR'
             'constraints':'a'              | /constraints Must be a list.
             'container':{}                 | /container/docker A container needs an image
             'container':{'docker':{'image':''}}     | /container/docker/image Must not be empty.

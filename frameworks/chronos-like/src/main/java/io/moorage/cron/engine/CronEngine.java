@@ -67,7 +67,7 @@ public final class CronEngine {
                 frameworkId(),
                 state.runs(job.name()).size(),
                 job.definition().claim(),
-                job.definition().sizes(),
+                job.definition().spec().sizes(),
                 state.ledgers().of(job.definition().demand()),
                 explain(job, now));
     }

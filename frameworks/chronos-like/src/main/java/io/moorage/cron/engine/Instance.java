@@ -4,11 +4,13 @@ import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.workload.LaunchedTask;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * One launch of a run, from its acceptance to its last status. The record is put beside the Accept.
  *
+ * @param location the agent's attributes that constraints compare between tasks
  * @param stopping why we want it gone; absent if we do not, never undone
  */
 public record Instance(
@@ -16,6 +18,7 @@ public record Instance(
         Run run,
         AgentId agentId,
         String host,
+        Map<String, String> location,
         Instant stagedAt,
         Optional<Instant> startedAt,
         Optional<Instant> unreachableSince,
@@ -35,20 +38,44 @@ public record Instance(
 
     Instance startedAt(Instant at) {
         return new Instance(
-                taskId, run, agentId, host, stagedAt, Optional.of(startedAt.orElse(at)), Optional.empty(), stopping);
+                taskId,
+                run,
+                agentId,
+                host,
+                location,
+                stagedAt,
+                Optional.of(startedAt.orElse(at)),
+                Optional.empty(),
+                stopping);
     }
 
     Instance reachable() {
-        return new Instance(taskId, run, agentId, host, stagedAt, startedAt, Optional.empty(), stopping);
+        return new Instance(taskId, run, agentId, host, location, stagedAt, startedAt, Optional.empty(), stopping);
     }
 
     Instance unreachableSince(Instant at) {
         return new Instance(
-                taskId, run, agentId, host, stagedAt, startedAt, Optional.of(unreachableSince.orElse(at)), stopping);
+                taskId,
+                run,
+                agentId,
+                host,
+                location,
+                stagedAt,
+                startedAt,
+                Optional.of(unreachableSince.orElse(at)),
+                stopping);
     }
 
     Instance stopping(Stop why) {
         return new Instance(
-                taskId, run, agentId, host, stagedAt, startedAt, unreachableSince, Optional.of(stopping.orElse(why)));
+                taskId,
+                run,
+                agentId,
+                host,
+                location,
+                stagedAt,
+                startedAt,
+                unreachableSince,
+                Optional.of(stopping.orElse(why)));
     }
 }

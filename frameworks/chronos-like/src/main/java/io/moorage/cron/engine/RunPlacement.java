@@ -1,47 +1,69 @@
 package io.moorage.cron.engine;
 
+import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
-import io.moorage.workload.offer.AttributeDecider;
+import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferMatcher;
+import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
-import io.moorage.workload.offer.RuntimeDecider;
-import io.moorage.workload.offer.ScalarDecider;
-import io.moorage.workload.offer.StayingDecider;
+import io.moorage.workload.spec.TaskBuilder;
+import io.moorage.workload.spec.TaskCandidate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Launches runs on the offers of one event. */
-final class RunPlacement implements Placement<Run, Demand, JobDefinition> {
-    static final OfferMatcher<JobDefinition> MATCHER = new OfferMatcher<>(List.of(
-            new RuntimeDecider<>(job -> job.command().container().isPresent()),
-            new StayingDecider<>(),
-            new AttributeDecider<>(JobDefinition::constraints),
-            new ScalarDecider<>(JobDefinition::sizes, JobDefinition::claim)));
+final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
+    private static final OfferMatcher<TaskCandidate> MATCHER =
+            new OfferMatcher<>(TaskCandidate.<TaskCandidate>deciders("attributes", Function.identity()));
 
     private final CronState state;
     private final Turn turn;
+    private final OfferRound<Run, Demand, TaskCandidate> round;
+    /** Jobs with equal demands are placed alike, so they share a candidate. */
+    private final Map<Demand, TaskCandidate> candidates = new HashMap<>();
     /** Each run is asked about several times in a row. */
     private Optional<Run> asked = Optional.empty();
 
     private Optional<JobDefinition> definition = Optional.empty();
 
-    RunPlacement(CronState state, Turn turn) {
+    RunPlacement(CronState state, Turn turn, List<Offer> offers) {
         this.state = state;
         this.turn = turn;
+        round = new OfferRound<>(MATCHER, state.ledgers(), this, turn, offers);
+    }
+
+    void run(List<Launchable<Run>> wanted) {
+        round.run(wanted);
     }
 
     @Override
     public Demand kind(Run run) {
-        return work(run).demand();
+        return job(run).demand();
     }
 
     @Override
-    public JobDefinition work(Run run) {
+    public TaskCandidate work(Run run) {
+        return candidates.computeIfAbsent(kind(run), demand -> {
+            var active = state.instances(run.job());
+            return new TaskCandidate(
+                    job(run).spec(),
+                    active.size() + state.runs(run.job()).size(),
+                    round.offers(),
+                    active.stream().map(Instance::location));
+        });
+    }
+
+    private JobDefinition job(Run run) {
         if (asked.isEmpty() || asked.get() != run) {
             asked = Optional.of(run);
             definition = state.job(run.job()).map(Job::definition);
@@ -50,22 +72,46 @@ final class RunPlacement implements Placement<Run, Demand, JobDefinition> {
     }
 
     @Override
-    public RoleClaim claim(JobDefinition job) {
-        return job.claim();
+    public RoleClaim claim(TaskCandidate candidate) {
+        return candidate.spec().claim();
     }
 
     @Override
     public TaskInfo launch(Run run, AgentOffer offer) {
+        var location = work(run).place(offer);
         state.remove(run);
         state.put(new Instance(
                 run.taskId(),
                 run,
                 offer.agentId(),
                 offer.host(),
+                location,
                 turn.now(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty()));
-        return TaskBuilder.build(work(run), run, offer);
+        var job = job(run);
+        return new TaskBuilder(job.spec(), environment(job, run))
+                .command(job.spec().command().append(run.arguments()))
+                .build(run.taskId(), job.name().value(), offer.agentId());
+    }
+
+    /** The variables that Chronos gave each task. */
+    private static SortedMap<String, String> environment(JobDefinition job, Run run) {
+        var environment = new TreeMap<String, String>();
+        environment.put("mesos_task_id", run.taskId().value());
+        environment.put("MESOS_TASK_ID", run.taskId().value());
+        environment.put("CHRONOS_JOB_NAME", job.name().value());
+        environment.put("CHRONOS_JOB_OWNER", job.labels().owner());
+        environment.put("CHRONOS_JOB_RUN_TIME", Long.toString(run.due().toEpochMilli()));
+        environment.put("CHRONOS_JOB_RUN_ATTEMPT", Integer.toString(run.attempt()));
+        environment.put(
+                "CHRONOS_RESOURCE_CPU", Double.toString(job.spec().sizes().cpus()));
+        environment.put(
+                "CHRONOS_RESOURCE_MEM", Double.toString(job.spec().sizes().mem()));
+        environment.put(
+                "CHRONOS_RESOURCE_DISK", Double.toString(job.spec().sizes().disk()));
+
+        return environment;
     }
 }

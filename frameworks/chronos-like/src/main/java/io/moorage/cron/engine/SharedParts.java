@@ -4,6 +4,7 @@ import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.schedule.RepeatingInterval;
 import io.moorage.cron.schedule.Schedule;
+import io.moorage.workload.spec.TaskSpec;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,14 +17,21 @@ final class SharedParts {
 
     JobDefinition share(JobDefinition job) {
         return new JobDefinition(
-                job.name(),
-                one(share(job.trigger())),
-                one(job.command()),
-                one(job.sizes()),
-                one(job.role()),
-                one(job.policy()),
-                one(job.constraints()),
-                one(job.labels()));
+                job.name(), one(share(job.trigger())), one(share(job.spec())), one(job.policy()), one(job.labels()));
+    }
+
+    private TaskSpec share(TaskSpec spec) {
+        return new TaskSpec(
+                one(spec.command()),
+                one(spec.env()),
+                one(spec.fetch()),
+                spec.user(),
+                spec.executor(),
+                one(spec.container()),
+                spec.network(),
+                one(spec.sizes()),
+                one(spec.claim()),
+                one(spec.constraints()));
     }
 
     private Trigger share(Trigger trigger) {

@@ -21,6 +21,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.result.Result;
+import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -126,6 +127,7 @@ final class StateCodec {
         time(json, "notBefore", run.notBefore());
         json.put("agentId", instance.agentId().value());
         json.put("host", instance.host());
+        StoredJson.texts(json, "location", instance.location());
         time(json, "stagedAt", instance.stagedAt());
         instance.startedAt().ifPresent(at -> time(json, "startedAt", at));
         instance.unreachableSince().ifPresent(at -> time(json, "unreachableSince", at));
@@ -139,6 +141,7 @@ final class StateCodec {
                 json.has("job") ? readRun(json) : readRun(taskId, json),
                 new AgentId(text(json, "agentId")),
                 text(json, "host"),
+                StoredJson.texts(json, "location"),
                 time(json, "stagedAt"),
                 optionalTime(json, "startedAt"),
                 optionalTime(json, "unreachableSince"),

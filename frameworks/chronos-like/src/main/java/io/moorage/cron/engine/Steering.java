@@ -10,7 +10,6 @@ import io.moorage.workload.WakeTimer;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.Launchable;
-import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Duration;
@@ -75,8 +74,7 @@ final class Steering implements EventDispatcher.Planner {
         }
         state.ledgers().closeOthers(demands);
         demands.forEach(demand -> state.ledgers().open(demand, turn.now()));
-        new OfferRound<>(RunPlacement.MATCHER, state.ledgers(), new RunPlacement(state, turn), turn, offers)
-                .run(wanted);
+        new RunPlacement(state, turn, offers).run(wanted);
     }
 
     void stop(Turn turn, Instance instance, Stop why) {

@@ -73,7 +73,7 @@ final class JobRoutes {
     }
 
     private static String line(Job job) {
-        return job.definition().command().line();
+        return job.definition().spec().command().line();
     }
 
     private static Response array(Stream<Job> jobs) {

@@ -1,53 +1,20 @@
 package io.moorage.cron.model;
 
-import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
-import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.Constraint;
+import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * What a user wants to have run, with every default filled in.
  *
- * @param role whose share of the cluster its runs live from
- * @param labels fields that are kept and shown but decide nothing: owner, ownerName, description, and runAsUser
+ * @param labels fields that are kept and shown but decide nothing: owner, ownerName, description, and runAsUser as written
  */
-public record JobDefinition(
-        JobName name,
-        Trigger trigger,
-        Command command,
-        Sizes sizes,
-        Role role,
-        Policy policy,
-        List<AttributeConstraint> constraints,
-        Labels labels) {
-    public JobDefinition {
-        constraints = List.copyOf(constraints);
-    }
-
-    /**
-     * What one run does.
-     *
-     * @param fetch what lies in the sandbox before it starts
-     * @param shell whether the line goes to {@code /bin/sh -c}; otherwise it is the program of the arguments
-     */
-    public record Command(
-            String line,
-            boolean shell,
-            List<String> arguments,
-            Map<String, String> environment,
-            List<FetchUri> fetch,
-            Optional<JobContainer> container) {
-        public Command {
-            arguments = List.copyOf(arguments);
-            environment = Map.copyOf(environment);
-            fetch = List.copyOf(fetch);
-        }
-    }
+public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy policy, Labels labels) {
 
     /**
      * When a run is begun, ended and begun again.
@@ -73,27 +40,35 @@ public record JobDefinition(
     public record Labels(String owner, String ownerName, String description, String runAsUser) {}
 
     /** What an agent must have for a run: of jobs that are alike in this, what does not fit for one fits for none. */
-    public record Demand(Sizes sizes, Role role, List<AttributeConstraint> constraints, boolean image) {}
+    public record Demand(
+            Sizes sizes, Role role, List<Constraint> constraints, boolean image, Optional<JobName> peersOf) {}
 
     public Demand demand() {
-        return new Demand(sizes, role, constraints, command.container().isPresent());
+        return new Demand(
+                spec.sizes(),
+                role(),
+                spec.constraints(),
+                spec.image().isPresent(),
+                spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
     }
 
     public RoleClaim claim() {
-        return RoleClaim.of(role);
+        return spec.claim();
+    }
+
+    public Role role() {
+        return claim().role();
     }
 
     public JobDefinition with(Trigger changed) {
-        return new JobDefinition(name, changed, command, sizes, role, policy, constraints, labels);
+        return new JobDefinition(name, changed, spec, policy, labels);
     }
 
     public JobDefinition asDisabled() {
         return new JobDefinition(
                 name,
                 trigger,
-                command,
-                sizes,
-                role,
+                spec,
                 new Policy(
                         policy.retries,
                         true,
@@ -102,7 +77,6 @@ public record JobDefinition(
                         policy.highPriority,
                         policy.async,
                         policy.completionMax),
-                constraints,
                 labels);
     }
 }

@@ -3,6 +3,11 @@ package io.moorage.cron.model;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.ContainerSpec;
+import io.moorage.workload.spec.ExecutorSpec;
+import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.SpecWriter;
+import io.moorage.workload.spec.TaskSpec;
 import java.time.Instant;
 
 /** Writes job definitions with Chronos' fields. */
@@ -23,36 +28,36 @@ public final class JobWriter {
     public static ObjectNode write(JobDefinition job) {
         var json = JsonText.object();
         json.put("name", job.name().value());
-        writeCommand(json, job.command());
+        writeCommand(json, job.spec());
         json.put("executor", "");
         json.put("executorFlags", "");
         json.put("taskInfoData", "");
+        if (job.spec().executor().orElse(null) instanceof ExecutorSpec.WithData executor) {
+            json.put("executor", executor.program())
+                    .put("executorFlags", executor.flags())
+                    .put("taskInfoData", executor.data());
+        }
         json.put("retries", job.policy().retries());
         json.put("owner", job.labels().owner());
         json.put("ownerName", job.labels().ownerName());
         json.put("description", job.labels().description());
         json.put("async", job.policy().async());
-        json.put("cpus", job.sizes().cpus());
-        json.put("disk", job.sizes().disk());
-        json.put("mem", job.sizes().mem());
+        json.put("cpus", job.spec().sizes().cpus());
+        json.put("disk", job.spec().sizes().disk());
+        json.put("mem", job.spec().sizes().mem());
         if (!job.role().equals(Role.DEFAULT)) { // Chronos had no such field
             json.put("role", job.role().value());
         }
         json.put("disabled", job.policy().disabled());
         json.put("softError", job.policy().softError());
         json.put("dataProcessingJobType", false);
-        writeFetch(json, job.command());
+        writeFetch(json, job.spec());
         json.put("highPriority", job.policy().highPriority());
         json.put("runAsUser", job.labels().runAsUser());
         json.put("concurrent", job.policy().concurrent());
         job.policy().completionMax().ifPresent(max -> json.put("maxCompletionTime", max.toSeconds()));
-        var constraints = json.putArray("constraints");
-        job.constraints()
-                .forEach(c -> constraints
-                        .addArray()
-                        .add(c.attribute())
-                        .add(c.operator().name())
-                        .add(c.value()));
+        SpecWriter.constraints(json, job.spec());
+        SpecWriter.otherResources(json, job.spec());
         switch (job.trigger()) {
             case Trigger.Scheduled scheduled -> {
                 json.put("epsilon", scheduled.epsilon().toString());
@@ -67,23 +72,24 @@ public final class JobWriter {
         return json;
     }
 
-    private static void writeCommand(ObjectNode json, JobDefinition.Command command) {
+    private static void writeCommand(ObjectNode json, TaskSpec spec) {
+        var command = spec.command();
         json.put("command", command.line());
         json.put("shell", command.shell());
         var arguments = json.putArray("arguments");
         command.arguments().forEach(arguments::add);
         var environment = json.putArray("environmentVariables");
-        command.environment().entrySet().stream()
+        spec.env().entrySet().stream()
                 .sorted(java.util.Map.Entry.comparingByKey())
                 .forEach(entry ->
                         environment.addObject().put("name", entry.getKey()).put("value", entry.getValue()));
-        command.container().ifPresent(container -> write(json.putObject("container"), container));
+        spec.container().ifPresent(container -> write(json.putObject("container"), container, spec.network()));
     }
 
-    private static void writeFetch(ObjectNode json, JobDefinition.Command command) {
+    private static void writeFetch(ObjectNode json, TaskSpec spec) {
         var fetch = json.putArray("fetch");
         var uris = json.putArray("uris");
-        for (var uri : command.fetch()) {
+        for (var uri : spec.fetch()) {
             uris.add(uri.value());
             var entry = fetch.addObject()
                     .put("uri", uri.value())
@@ -94,10 +100,10 @@ public final class JobWriter {
         }
     }
 
-    private static void write(ObjectNode json, JobContainer container) {
-        json.put("type", container.type());
+    private static void write(ObjectNode json, ContainerSpec container, NetworkSpec network) {
+        json.put("type", container.type().name());
         json.put("image", container.image());
-        json.put("network", container.network().name());
+        writeNetwork(json, network);
         var volumes = json.putArray("volumes");
         container
                 .volumes()
@@ -106,10 +112,25 @@ public final class JobWriter {
                         .put("containerPath", volume.containerPath())
                         .put("mode", volume.readOnly() ? "RO" : "RW"));
         json.put("forcePullImage", container.forcePullImage());
-        var parameters = json.putArray("parameters");
-        container
-                .parameters()
-                .forEach(parameter ->
-                        parameters.addObject().put("key", parameter.key()).put("value", parameter.value()));
+        SpecWriter.parameters(json, container);
+    }
+
+    private static void writeNetwork(ObjectNode json, NetworkSpec network) {
+        if (network.mode() != NetworkSpec.Mode.NAMED) {
+            json.put("network", network.mode().name());
+            return;
+        }
+        json.put("network", "USER");
+        var first = network.named().getFirst();
+        if (network.named().size() == 1 && first.labels().isEmpty()) {
+            json.put("networkName", first.name());
+            return;
+        }
+        var infos = json.putArray("networkInfos");
+        for (var named : network.named()) {
+            var labels = infos.addObject().put("name", named.name()).putArray("labels");
+            named.labels()
+                    .forEach((key, value) -> labels.addObject().put("key", key).put("value", value));
+        }
     }
 }

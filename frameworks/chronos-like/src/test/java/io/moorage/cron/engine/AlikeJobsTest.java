@@ -17,6 +17,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class AlikeJobsTest {
     @Test
     void shouldHoldAlikeJobsAgainstAnOfferOnce() {
         // given
-        var placement = new RunPlacement(state, turn);
+        var placement = new RunPlacement(state, turn, List.of());
 
         // when
         var first = placement.kind(run("a", 0.5));
@@ -53,7 +54,7 @@ class AlikeJobsTest {
 
         // then
         assertThat(a).isNotEqualTo(b);
-        assertThat(a.sizes()).isSameAs(b.sizes());
+        assertThat(a.spec().sizes()).isSameAs(b.spec().sizes());
         assertThat(a.policy()).isSameAs(b.policy());
         assertThat(a.labels()).isSameAs(b.labels());
     }

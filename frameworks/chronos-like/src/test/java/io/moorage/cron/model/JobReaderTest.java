@@ -25,7 +25,7 @@ class JobReaderTest {
         var job = ok("{'name':'a','command':'true','schedule':'R/2026-06-01T00:00:00Z/P1D'}");
 
         // then
-        assertThat(job.sizes()).isEqualTo(new Sizes(0.1, 128, 256));
+        assertThat(job.spec().sizes()).isEqualTo(new Sizes(0.1, 128, 256));
         assertThat(job.policy().retries()).isEqualTo(2);
         assertThat(job.policy().concurrent()).isFalse();
         assertThat(((Trigger.Scheduled) job.trigger()).epsilon()).isEqualTo(Duration.ofSeconds(60));
@@ -50,8 +50,8 @@ class JobReaderTest {
 
         // then
         assertThat(again).isEqualTo(new Result.Ok<>(job));
-        assertThat(job.command().environment()).isEqualTo(Map.of("A", "2"));
-        assertThat(job.command().container().orElseThrow().volumes())
+        assertThat(job.spec().env()).isEqualTo(Map.of("A", "2"));
+        assertThat(job.spec().container().orElseThrow().volumes())
                 .containsExactly(new ContainerInfo.Volume("/h", "/c", true));
         assertThat(job.policy().retries()).isEqualTo(3);
     }
@@ -102,28 +102,28 @@ class JobReaderTest {
                 "'cpus':'much' | Field 'cpus' must be a number",
                 "'cpus':'NaN' | Field 'cpus' must be a number",
                 "'retries':1.5 | Field 'retries' must be an integer",
-                "'retries':1001 | Field 'retries' must be a number from 0 to 1000",
+                "'retries':1001 | Field 'retries' must be an integer from 0 to 1000",
                 "'shell':'perhaps' | Field 'shell' must be true or false",
                 "'command':'' | Field 'command' must not be empty",
                 "'command':{} | Field 'command' must be a string",
                 "'command':'http://x/y' | fetching commands is not supported yet",
                 "'uris':['http://x/y'],'fetch':[{'uri':'http://x/z'}] | Fields 'fetch' and 'uris' conflict",
-                "'fetch':[{}] | has no 'uri'",
-                "'executor':'x' | Field 'executor' is not supported",
-                "'runAsUser':'alice' | Field 'runAsUser' is not supported",
-                "'constraints':[['a','NEAR','b']] | [EQUALS, LIKE, UNLIKE]",
-                "'constraints':[['a','LIKE','(']] | Invalid constraint",
-                "'constraints':['a'] | Invalid constraint",
+                "'fetch':[{}] | Field 'uri' (at /fetch/0/uri) must not be empty",
+                "'executor':[] | Field 'executor' must be a string",
+                "'runAsUser':'a b' | Field 'runAsUser' must be a user name",
+                "'constraints':[['a','NEAR','b']] | [UNIQUE, CLUSTER, GROUP_BY, LIKE, UNLIKE, MAX_PER, IS, EQUALS]",
+                "'constraints':[['a','LIKE','(']] | '(' is not a valid regular expression",
+                "'constraints':['a'] | Field 'constraints' (at /constraints/0) must be a list",
                 "'epsilon':'soon' | Field 'epsilon' is 'soon'",
                 "'epsilon':'-PT1S' | Field 'epsilon' is '-PT1S'",
                 "'scheduleTimeZone':'Mars/Olympus' | Unknown time zone 'Mars/Olympus'",
                 "'schedule':'R/2026-01-01T00:00:00Z/PT0.000000001S' | shorter than PT1S",
                 "'environmentVariables':[{'name':'A=B'}] | must not be empty or contain an equals sign",
-                "'environmentVariables':['A'] | must be a list of objects",
+                "'environmentVariables':['A'] | (at /environmentVariables/0) must be an object",
                 "'container':{'type':'DOCKER'} | A container needs an image",
-                "'container':{'image':'x','network':'USER'} | must be HOST or BRIDGE",
-                "'container':{'image':'x','networkInfos':[{}]} | Field 'networkInfos' is not supported",
-                "'container':{'image':'x','volumes':[{'containerPath':'/c'}]} | A volume needs",
+                "'container':{'image':'x','network':'USER'} | (at /container/networkName) must name the network",
+                "'container':{'image':'x','networkInfos':[{}]} | (at /container/networkInfos/0/name) must name the network",
+                "'container':{'image':'x','volumes':[{'containerPath':'/c'}]} | (at /container/volumes/0/hostPath) must not be empty",
                 "'container':'x' | must be an object",
             })
     void shouldSayWhatIsWrong(String field, String sentence) {
@@ -134,7 +134,7 @@ class JobReaderTest {
     @Test
     void shouldRefuseADefinitionBeyondItsBounds() {
         assertThat(refusal("{'name':'a','command':'%s'}".formatted("x".repeat(70_000))))
-                .contains("is too long: 70000 characters");
+                .contains("Field 'command' is invalid. Too long: 70000 characters");
         assertThat(refusal("{'name':'a','command':'true','unknown':'%s'}".formatted("x".repeat(300_000))))
                 .contains("Move large content into files");
     }

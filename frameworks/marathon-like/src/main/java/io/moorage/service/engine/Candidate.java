@@ -1,15 +1,13 @@
 package io.moorage.service.engine;
 
 import io.moorage.service.model.AppDefinition;
-import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.spec.TaskCandidate;
 import java.util.List;
 
 /**
  * What the deciders look at beside an offer.
  *
- * @param placed the app's instances of its newest configuration
+ * @param task the app's specification, with the instances of its newest configuration
  * @param outdated the app's instances of earlier configurations
- * @param offered all offers at hand
  */
-record Candidate(
-        AppDefinition app, List<Instance.Place> placed, List<Instance.Place> outdated, List<AgentOffer> offered) {}
+record Candidate(AppDefinition app, TaskCandidate task, List<Instance.Place> outdated) {}

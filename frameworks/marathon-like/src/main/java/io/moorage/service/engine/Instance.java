@@ -4,9 +4,12 @@ import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.LaunchedTask;
+import io.moorage.workload.offer.AgentOffer;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +52,13 @@ public record Instance(
             ports = List.copyOf(ports);
             attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         }
+
+        /** Returns the attributes together with the hostname. */
+        Map<String, String> location() {
+            var location = new HashMap<>(attributes);
+            location.put(AgentOffer.HOSTNAME, host);
+            return location;
+        }
     }
 
     @Override
@@ -83,6 +93,23 @@ public record Instance(
                 healthy,
                 unreachableSince,
                 true);
+    }
+
+    Instance withIp(String ip) {
+        var moved = new Place(place.agentId(), place.host(), ip, place.ports(), place.attributes());
+        return new Instance(
+                taskId,
+                appId,
+                version,
+                configVersion,
+                moved,
+                checked,
+                stagedAt,
+                startedAt,
+                condition,
+                healthy,
+                unreachableSince,
+                stopping);
     }
 
     Instance asUnreachable(Instant since) {

@@ -1,9 +1,11 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.ContainerStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
+import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.task.InstanceListener;
 import java.util.Optional;
 
@@ -17,7 +19,15 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void reached(Turn turn, Instance instance, TaskStatus status) {
-        state.put(instance.reached(condition(status.state()), status.timestamp(), status.healthy()));
+        var reached = instance.reached(condition(status.state()), status.timestamp(), status.healthy());
+        boolean ownAddress = state.app(instance.appId())
+                .filter(app -> app.definition().networking().mode() == NetworkSpec.Mode.NAMED)
+                .isPresent();
+        state.put(status.container()
+                .map(ContainerStatus::ip)
+                .filter(ip -> ownAddress && !ip.isEmpty())
+                .map(reached::withIp)
+                .orElse(reached));
     }
 
     private static Instance.Condition condition(TaskState reached) {

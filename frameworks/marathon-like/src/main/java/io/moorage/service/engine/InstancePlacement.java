@@ -6,35 +6,30 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.offer.OfferMatcher;
 import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
-import io.moorage.workload.offer.ScalarDecider;
-import io.moorage.workload.offer.StayingDecider;
-import java.util.ArrayList;
+import io.moorage.workload.spec.TaskCandidate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Launches instances on the offers of one event. */
 final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
-    private static final OfferMatcher<Candidate> MATCHER = new OfferMatcher<>(List.of(
-            new ConstraintDecider(),
-            new StayingDecider<>(),
-            new ScalarDecider<>(
-                    candidate -> candidate.app().sizes(),
-                    candidate -> candidate.app().roles().claim()),
-            new PortsDecider()));
+    private static final OfferMatcher<Candidate> MATCHER = new OfferMatcher<>(Stream.<Decider<Candidate>>concat(
+                    TaskCandidate.deciders("constraints", Candidate::task).stream(), Stream.of(new PortsDecider()))
+            .toList());
 
     private final ServiceState state;
     private final Turn turn;
     private final OfferRound<AppId, AppId, Candidate> round;
-    private final Map<AppId, List<Instance.Place>> placed = new HashMap<>();
-    private final Map<AppId, List<Instance.Place>> outdated = new HashMap<>();
+    private final Map<AppId, Candidate> candidates = new HashMap<>();
 
     InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, Turn turn, List<Offer> given) {
         this.state = state;
@@ -53,43 +48,42 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     @Override
     public Candidate work(AppId id) {
-        return new Candidate(app(id).definition(), compared(id), outdated(id), round.offers());
+        return candidates.computeIfAbsent(id, absent -> candidate(app(id)));
     }
 
-    private List<Instance.Place> outdated(AppId id) {
-        return outdated.computeIfAbsent(
-                id,
-                absent -> state.instances(id).stream()
-                        .filter(i -> !i.configVersion().equals(app(id).configVersion()))
-                        .map(Instance::place)
-                        .toList());
+    /** As in Marathon, constraints compare only instances of the current configuration. */
+    private Candidate candidate(App app) {
+        var definition = app.definition();
+        var task = new TaskCandidate(
+                definition.spec(),
+                definition.instances(),
+                round.offers(),
+                places(app, true).map(Instance.Place::location));
+        return new Candidate(definition, task, places(app, false).toList());
     }
 
-    /** Constraints look at instances of the current configuration only, as Marathon's did. */
-    private List<Instance.Place> compared(AppId id) {
-        return placed.computeIfAbsent(
-                id,
-                absent -> new ArrayList<>(state.instances(id).stream()
-                        .filter(i -> i.configVersion().equals(app(id).configVersion()))
-                        .map(Instance::place)
-                        .toList()));
+    private Stream<Instance.Place> places(App app, boolean current) {
+        return state.instances(app.id()).stream()
+                .filter(instance -> instance.configVersion().equals(app.configVersion()) == current)
+                .map(Instance::place);
     }
 
     @Override
     public RoleClaim claim(Candidate candidate) {
-        return candidate.app().roles().claim();
+        return candidate.app().spec().claim();
     }
 
     @Override
     public TaskInfo launch(AppId id, AgentOffer offer) {
         var app = app(id);
-        var taskId = TaskBuilder.newId(app, turn.entropy());
+        var taskId = InstanceTask.newId(app, turn.entropy());
         var ports = PortAssignment.choose(
                 app.definition().networking(),
-                offer.free(app.definition().roles().claim()).ports(),
+                offer.free(app.definition().spec().claim()).ports(),
                 turn.entropy());
-        var place = new Instance.Place(offer.agentId(), offer.host(), offer.ip(), ports, offer.attributes());
-        compared(id).add(place);
+        var place = new Instance.Place(
+                offer.agentId(), offer.host(), offer.ip(), PortAssignment.published(ports), offer.attributes());
+        work(id).task().place(offer);
         state.put(new Instance(
                 taskId,
                 id,
@@ -105,7 +99,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 false));
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));
-        return TaskBuilder.build(app, taskId, offer, ports);
+        return InstanceTask.build(app, taskId, offer, ports);
     }
 
     private static boolean checked(AppDefinition app) {

@@ -17,7 +17,7 @@ final class PortAssignment {
     static List<Integer> missing(Networking networking, Ranges offered) {
         return networking.ports().stream()
                 .map(networking::demanded)
-                .filter(port -> port != 0 && !contains(offered, port))
+                .filter(port -> port > 0 && !contains(offered, port))
                 .toList();
     }
 
@@ -26,7 +26,7 @@ final class PortAssignment {
         var taken = new HashSet<Integer>();
         networking.ports().stream()
                 .map(networking::demanded)
-                .filter(port -> port != 0)
+                .filter(port -> port > 0)
                 .forEach(taken::add);
         var chosen = new ArrayList<Integer>();
         long next = offered.count() == 0 ? 0 : entropy.below(offered.count());
@@ -42,6 +42,11 @@ final class PortAssignment {
             chosen.add(demanded);
         }
         return chosen;
+    }
+
+    /** Returns the chosen ports without those that are {@link Networking#UNPUBLISHED}. */
+    static List<Integer> published(List<Integer> chosen) {
+        return chosen.stream().filter(port -> port != Networking.UNPUBLISHED).toList();
     }
 
     /** The ports as ranges of one each. */

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.model.Networking;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.Verdict;
@@ -35,7 +36,9 @@ final class PortsDecider implements Decider<Candidate> {
                                     ", ", missing.stream().map(String::valueOf).toList()),
                             offered));
         }
-        int needed = app.networking().ports().size();
+        long needed = app.networking().ports().stream()
+                .filter(port -> port.hostPort() != Networking.UNPUBLISHED)
+                .count();
         return offered.count() >= needed
                 ? Verdict.YES
                 : no("agent '%s' has too few ports: %d offered, %d needed"

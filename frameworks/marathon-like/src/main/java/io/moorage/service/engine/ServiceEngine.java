@@ -81,7 +81,7 @@ public final class ServiceEngine {
                 frameworkId(),
                 steering.waiting(app.id()),
                 app.definition().roles().claim(),
-                app.definition().sizes(),
+                app.definition().spec().sizes(),
                 steering.ledger(app.id()),
                 explain(app, now).sentences());
     }

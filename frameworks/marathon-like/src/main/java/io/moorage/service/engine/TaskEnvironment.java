@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The variables that Marathon gave each task. What the user set wins. */
+/** The variables that Marathon gave each task. */
 final class TaskEnvironment {
     /** Longer keys and values of labels are left out, as Marathon did. */
     private static final int LABEL_LENGTH_MAX = 512;
@@ -20,17 +20,22 @@ final class TaskEnvironment {
         env.put("MESOS_TASK_ID", taskId);
         env.put("MARATHON_APP_ID", app.id().value());
         env.put("MARATHON_APP_VERSION", io.moorage.service.model.Timestamps.print(app.version()));
-        definition
-                .container()
-                .filter(c -> !c.image().isEmpty())
-                .ifPresent(c -> env.put("MARATHON_APP_DOCKER_IMAGE", c.image()));
-        env.put("MARATHON_APP_RESOURCE_CPUS", Double.toString(definition.sizes().cpus()));
-        env.put("MARATHON_APP_RESOURCE_MEM", Double.toString(definition.sizes().mem()));
-        env.put("MARATHON_APP_RESOURCE_DISK", Double.toString(definition.sizes().disk()));
-        env.put("MARATHON_APP_RESOURCE_GPUS", "0");
+        definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
+        env.put(
+                "MARATHON_APP_RESOURCE_CPUS",
+                Double.toString(definition.spec().sizes().cpus()));
+        env.put(
+                "MARATHON_APP_RESOURCE_MEM",
+                Double.toString(definition.spec().sizes().mem()));
+        env.put(
+                "MARATHON_APP_RESOURCE_DISK",
+                Double.toString(definition.spec().sizes().disk()));
+        env.put(
+                "MARATHON_APP_RESOURCE_GPUS",
+                Integer.toString(definition.spec().sizes().gpus()));
         putLabels(env, definition);
         putPorts(env, definition, hostPorts);
-        env.putAll(definition.env());
+
         return env;
     }
 

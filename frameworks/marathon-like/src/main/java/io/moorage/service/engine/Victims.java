@@ -1,13 +1,15 @@
 package io.moorage.service.engine;
 
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.Constraint;
-import io.moorage.service.model.Constraint.Operator;
+import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.spec.Constraint;
+import io.moorage.workload.spec.Constraint.Operator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Chooses who goes first: of the largest group, if the app is spread over groups; those that came least far; then by age. */
 final class Victims {
@@ -23,7 +25,7 @@ final class Victims {
                         })
                 .thenComparing(instance -> instance.taskId().value());
         var sorted = instances.stream().sorted(order).toList();
-        return app.constraints().stream()
+        return app.spec().constraints().stream()
                 .filter(constraint -> constraint.operator() == Operator.GROUP_BY)
                 .findFirst()
                 .map(groupBy -> ofTheLargest(sorted, groupBy, count))
@@ -34,10 +36,10 @@ final class Victims {
         var left = new ArrayList<>(sorted);
         var chosen = new ArrayList<Instance>();
         while (chosen.size() < count && !left.isEmpty()) {
-            var groups = new Groups(
-                    Groups.sizes(left.stream().map(one -> group(one, groupBy)).toList()), Set.of());
+            var sizes = left.stream().collect(Collectors.groupingBy(one -> group(one, groupBy), Collectors.counting()));
+            var largest = Collections.max(sizes.values());
             var next = left.stream()
-                    .filter(one -> groups.largest(group(one, groupBy)))
+                    .filter(one -> largest.equals(sizes.get(group(one, groupBy))))
                     .findFirst()
                     .orElseThrow();
             left.remove(next);
@@ -48,7 +50,8 @@ final class Victims {
 
     private static String group(Instance instance, Constraint groupBy) {
         var place = instance.place();
-        return ConstraintDecider.value(groupBy, place.host(), place.attributes())
-                .orElse("");
+        return groupBy.attribute().equals(AgentOffer.HOSTNAME)
+                ? place.host()
+                : place.attributes().getOrDefault(groupBy.attribute(), "");
     }
 }

@@ -40,7 +40,7 @@ record AppFilter(Optional<String> id, Optional<String> cmd, List<Predicate<Map<S
 
     boolean accepts(AppDefinition app) {
         return contains(app.id().value(), id)
-                && (cmd.isEmpty() || contains(app.cmd().orElse(""), cmd))
+                && (cmd.isEmpty() || contains(app.spec().command().line(), cmd))
                 && labels.stream().allMatch(condition -> condition.test(app.labels()));
     }
 

@@ -94,6 +94,9 @@ final class QueueRoutes {
         int left = offers;
         for (var reason : RejectReason.values()) {
             int declined = declinedBy.getOrDefault(reason, 0);
+            if (declined == 0 && !reason.alwaysListed()) {
+                continue;
+            }
             json.addObject()
                     .put("reason", reason.name())
                     .put("declined", declined)

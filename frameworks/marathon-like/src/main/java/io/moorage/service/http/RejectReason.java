@@ -7,6 +7,9 @@ enum RejectReason {
     UnfulfilledRole,
     UnfulfilledConstraint,
     AgentMaintenance,
+    InsufficientGpus,
+    /** An extension, for custom resources. */
+    InsufficientResources,
     InsufficientCpus,
     InsufficientMemory,
     InsufficientDisk,
@@ -20,7 +23,13 @@ enum RejectReason {
             case MEMORY -> InsufficientMemory;
             case DISK -> InsufficientDisk;
             case PORTS -> InsufficientPorts;
-            case OTHER -> throw new IllegalArgumentException("This kind of placement check does not apply to apps.");
+            case GPUS -> InsufficientGpus;
+            case OTHER -> InsufficientResources;
         };
+    }
+
+    /** Returns whether summaries list this reason even if no offer was declined for it. */
+    boolean alwaysListed() {
+        return this != InsufficientGpus && this != InsufficientResources;
     }
 }

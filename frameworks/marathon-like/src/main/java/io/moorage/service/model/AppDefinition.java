@@ -1,8 +1,7 @@
 package io.moorage.service.model;
 
-import io.moorage.api.FetchUri;
 import io.moorage.workload.launch.BackoffPolicy;
-import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -12,35 +11,24 @@ import java.util.TreeMap;
 
 /**
  * What a user wants to have running, normalized: every deprecated form is gone, every default is filled in.
- *
- * @param cmd goes to {@code /bin/sh -c}; absent when args or an image's own entry point run
- * @param args program and arguments; empty when there are none
- * @param fetch what lies in the sandbox of each instance before it starts
- * @param container absent for a plain process
  */
 public record AppDefinition(
         AppId id,
-        Optional<String> cmd,
-        List<String> args,
-        List<FetchUri> fetch,
-        Optional<AppContainer> container,
-        Sizes sizes,
+        TaskSpec spec,
         int instances,
         Networking networking,
         List<HealthCheckDefinition> healthChecks,
-        List<Constraint> constraints,
+
         BackoffSeconds backoff,
         Lifecycle lifecycle,
-        SortedMap<String, String> env,
+
         SortedMap<String, String> labels,
         AppRoles roles,
         List<String> dependencies) {
     public AppDefinition {
-        args = List.copyOf(args);
-        fetch = List.copyOf(fetch);
+
         healthChecks = List.copyOf(healthChecks);
-        constraints = List.copyOf(constraints);
-        env = Collections.unmodifiableSortedMap(new TreeMap<>(env));
+
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
         dependencies = List.copyOf(dependencies);
     }
@@ -83,42 +71,12 @@ public record AppDefinition(
 
     public AppDefinition withInstances(int count) {
         return new AppDefinition(
-                id,
-                cmd,
-                args,
-                fetch,
-                container,
-                sizes,
-                count,
-                networking,
-                healthChecks,
-                constraints,
-                backoff,
-                lifecycle,
-                env,
-                labels,
-                roles,
-                dependencies);
+                id, spec, count, networking, healthChecks, backoff, lifecycle, labels, roles, dependencies);
     }
 
     public AppDefinition withNetworking(Networking changed) {
         return new AppDefinition(
-                id,
-                cmd,
-                args,
-                fetch,
-                container,
-                sizes,
-                instances,
-                changed,
-                healthChecks,
-                constraints,
-                backoff,
-                lifecycle,
-                env,
-                labels,
-                roles,
-                dependencies);
+                id, spec, instances, changed, healthChecks, backoff, lifecycle, labels, roles, dependencies);
     }
 
     /** Whether running instances of {@code other} must be replaced; a changed count alone replaces none. */

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.Networking.Port;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.SpecWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -19,29 +21,34 @@ public final class AppWriter {
             texts(json.putArray("acceptedResourceRoles"), app.roles().accepted());
         }
         app.roles().given().ifPresent(role -> json.put("role", role.value()));
-        app.cmd().ifPresent(cmd -> json.put("cmd", cmd));
-        if (!app.args().isEmpty()) {
-            texts(json.putArray("args"), app.args());
+        var spec = app.spec();
+        if (spec.command().shell()) {
+            json.put("cmd", spec.command().line());
+        }
+        if (!spec.command().arguments().isEmpty()) {
+            texts(json.putArray("args"), spec.command().arguments());
         }
         number(json, "backoffFactor", app.backoff().factor());
         number(json, "backoffSeconds", app.backoff().seconds());
         number(json, "maxLaunchDelaySeconds", app.backoff().maxDelaySeconds());
-        writeConstraints(json.putArray("constraints"), app.constraints());
-        app.container()
-                .ifPresent(container -> writeContainer(json.putObject("container"), container, app.networking()));
-        number(json, "cpus", app.sizes().cpus());
-        number(json, "mem", app.sizes().mem());
-        number(json, "disk", app.sizes().disk());
+        SpecWriter.constraints(json, spec);
+        spec.container().ifPresent(container -> SpecWriter.container(json, container));
+        number(json, "cpus", spec.sizes().cpus());
+        number(json, "mem", spec.sizes().mem());
+        number(json, "disk", spec.sizes().disk());
         json.put("gpus", 0);
+        SpecWriter.otherResources(json, spec);
         texts(json.putArray("dependencies"), app.dependencies());
-        textByName(json.putObject("env"), app.env());
+        SpecWriter.env(json, spec);
         json.put("executor", "");
-        FetchReader.write(json.putArray("fetch"), app.fetch());
+        SpecWriter.userAndExecutor(json, spec);
+        SpecWriter.fetch(json, spec);
         var checks = json.putArray("healthChecks");
         app.healthChecks().forEach(check -> writeHealthCheck(checks.addObject(), check));
         json.put("instances", app.instances());
         textByName(json.putObject("labels"), app.labels());
-        writeNetworking(json, app.networking());
+        SpecWriter.network(json, spec.network());
+        writePorts(json, app.networking());
         writeLifecycle(json, app);
         return json;
     }
@@ -55,43 +62,24 @@ public final class AppWriter {
         }
     }
 
-    private static void writeConstraints(ArrayNode json, List<Constraint> constraints) {
-        for (var constraint : constraints) {
-            var parts = json.addArray()
-                    .add(constraint.field())
-                    .add(constraint.operator().name());
-            constraint.value().ifPresent(parts::add);
-        }
-    }
-
-    private static void writeContainer(ObjectNode json, AppContainer container, Networking networking) {
-        json.put("type", container.type());
-        if (!container.image().isEmpty()) {
-            var docker = json.putObject("docker");
-            docker.put("image", container.image());
-            docker.put("forcePullImage", container.forcePullImage());
-            docker.put("privileged", container.privileged());
-            var parameters = docker.putArray("parameters");
-            container
-                    .parameters()
-                    .forEach(p -> parameters.addObject().put("key", p.key()).put("value", p.value()));
-        }
-        var volumes = json.putArray("volumes");
-        container
-                .volumes()
-                .forEach(v -> volumes.addObject()
-                        .put("containerPath", v.containerPath())
-                        .put("hostPath", v.hostPath())
-                        .put("mode", v.readOnly() ? "RO" : "RW"));
-        if (networking.mode() == Networking.Mode.BRIDGE) {
-            var mappings = json.putArray("portMappings");
+    private static void writePorts(ObjectNode json, Networking networking) {
+        if (networking.mode() == NetworkSpec.Mode.HOST) {
+            var definitions = json.putArray("portDefinitions");
+            networking
+                    .ports()
+                    .forEach(port -> writePort(definitions.addObject().put("port", port.servicePort()), port));
+        } else {
+            var mappings = json.withObjectProperty("container").putArray("portMappings");
             networking.ports().forEach(port -> writeMapping(mappings.addObject(), port));
         }
+        json.put("requirePorts", networking.requirePorts());
     }
 
     private static void writeMapping(ObjectNode json, Port port) {
         json.put("containerPort", port.containerPort());
-        json.put("hostPort", port.hostPort());
+        if (port.hostPort() != Networking.UNPUBLISHED) {
+            json.put("hostPort", port.hostPort());
+        }
         writePort(json, port);
         json.put("servicePort", port.servicePort());
     }
@@ -119,21 +107,6 @@ public final class AppWriter {
         json.put("delaySeconds", check.delaySeconds());
         json.put("ignoreHttp1xx", check.ignoreHttp1xx());
         json.put("ipProtocol", check.ipProtocol());
-    }
-
-    private static void writeNetworking(ObjectNode json, Networking networking) {
-        switch (networking.mode()) {
-            case HOST -> {
-                json.putArray("networks").addObject().put("mode", "host");
-                var definitions = json.putArray("portDefinitions");
-                for (var port : networking.ports()) {
-                    var definition = definitions.addObject().put("port", port.servicePort());
-                    writePort(definition, port);
-                }
-            }
-            case BRIDGE -> json.putArray("networks").addObject().put("mode", "container/bridge");
-        }
-        json.put("requirePorts", networking.requirePorts());
     }
 
     private static void writeLifecycle(ObjectNode json, AppDefinition app) {

@@ -3,12 +3,18 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.ContainerReader;
+import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.SpecLimits;
+import io.moorage.workload.spec.SpecWriter;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Rewrites what app files of many years hold into today's form: {@code ports}, {@code uris},
+ * Rewrites what app files of many years hold into today's form: {@code ports}, {@code uris}, {@code ipAddress},
  * {@code container.docker.network} and {@code container.docker.portMappings}. Fields that Marathon only ever put out are dropped,
  * so that what it once answered can be sent back.
  */
@@ -36,6 +42,7 @@ final class DeprecatedForms {
         app.properties().removeIf(entry -> entry.getValue().isNull());
         rewriteUris(app, problems);
         rewriteDocker(app, problems);
+        rewriteIpAddress(app, problems);
         rewritePorts(app, problems);
         return app;
     }
@@ -47,8 +54,8 @@ final class DeprecatedForms {
         }
         var fetch = app.withArrayProperty("fetch");
         var listed = fetch.findValuesAsText("uri");
-        for (var uri : new Cursor(JsonText.object().set("uris", uris), "", problems)
-                .texts("uris", AppLimits.VOLUMES_MAX, AppLimits.VALUE_LENGTH_MAX)) {
+        for (var uri : new Cursor(JsonText.object().set("uris", uris), problems)
+                .texts("uris", SpecLimits.URIS_MAX, AppLimits.VALUE_LENGTH_MAX)) {
             if (!listed.contains(uri)) {
                 fetch.addObject().put("uri", uri);
             }
@@ -87,7 +94,7 @@ final class DeprecatedForms {
         if (mode.isEmpty()) {
             problems.value(
                     "/container/docker/network",
-                    "'%s' is not supported; choose HOST or BRIDGE.",
+                    "'%s' is not supported; choose HOST, BRIDGE or USER.",
                     Cursor.shorten(network));
             return;
         }
@@ -107,6 +114,36 @@ final class DeprecatedForms {
         }
     }
 
+    private static void rewriteIpAddress(ObjectNode app, Problems problems) {
+        var given = new Cursor(app, problems)
+                .object("ipAddress")
+                .filter(address -> !address.node().isEmpty());
+        app.remove("ipAddress");
+        if (given.isEmpty()) {
+            return;
+        }
+        var address = given.get();
+        if (!app.path("networks").isEmpty()
+                && (app.get("networks").size() > 1
+                        || !app.at("/networks/0").equals(JsonText.object().put("mode", "container")))) {
+            address.invalid("Conflicts with networks. Specify only one of them.");
+        }
+        var labels = address.textByName("labels", SpecLimits.NETWORK_LABELS_MAX);
+        SpecWriter.network(app, NetworkSpec.of(List.of(ContainerReader.namedNetwork(address, "networkName", labels))));
+        var ports = address.object("discovery")
+                .map(discovery -> discovery.objects("ports", AppLimits.PORTS_MAX))
+                .orElse(List.of());
+        if (!ports.isEmpty()
+                && app.at("/container/portMappings").isEmpty()
+                && (!app.has("container") || app.get("container").isObject())) {
+            var mappings = app.withObjectProperty("container").putArray("portMappings");
+            for (var port : ports) {
+                mappings.add(((ObjectNode) port.node())
+                        .put("containerPort", port.integer("number", 0, 0, AppLimits.PORT_MAX)));
+            }
+        }
+    }
+
     /** The old list wins only where the new one is absent; where both are, their numbers must agree. */
     private static void rewritePorts(ObjectNode app, Problems problems) {
         var ports = app.remove("ports");
@@ -119,7 +156,7 @@ final class DeprecatedForms {
         }
         var definitions = app.path("portDefinitions");
         if (definitions.isArray()) {
-            if (!bridged(app) && !sameNumbers(ports, definitions)) {
+            if (!mapsPorts(app) && !sameNumbers(ports, definitions)) {
                 problems.value("/ports", "Must list the same ports as portDefinitions. Specify only portDefinitions.");
             }
             return;
@@ -134,9 +171,9 @@ final class DeprecatedForms {
         }
     }
 
-    static boolean bridged(ObjectNode app) {
-        var mode = app.path("networks").path(0).path("mode");
-        return !mode.isMissingNode() && !mode.asText().equalsIgnoreCase("host");
+    static boolean mapsPorts(JsonNode app) {
+        var network = app.path("networks").path(0);
+        return network.isObject() && !network.path("mode").asText().equalsIgnoreCase("host");
     }
 
     private static boolean sameNumbers(JsonNode ports, JsonNode definitions) {

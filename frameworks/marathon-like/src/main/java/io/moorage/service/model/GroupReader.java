@@ -2,12 +2,15 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads groups as Marathon took them. Ids are below their group, unless they begin with a slash. */
 public final class GroupReader {
-    private final Problems problems = new Problems();
+    private final Problems problems = new Problems(Dialect.MARATHON);
 
     private GroupReader() {}
 
@@ -18,10 +21,9 @@ public final class GroupReader {
                     Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsobject"))));
         }
         var reader = new GroupReader();
-        var cursor = new Cursor(node, "", reader.problems);
+        var cursor = new Cursor(node, reader.problems);
         var update = reader.readGroup(cursor, reader.readPath(cursor, path).orElse(path));
-        return reader.problems
-                .refusal()
+        return Refusal.ofProblems(reader.problems)
                 .<Result<GroupUpdate>>map(Result.Refused::new)
                 .orElseGet(() -> new Result.Ok<>(update));
     }
@@ -91,7 +93,7 @@ public final class GroupReader {
         }
         return switch (AppReader.read(definition, Optional.empty())) {
             case Result.Refused<AppDefinition> refused -> {
-                problems.add(refused.refusal().under(app.path()));
+                refused.refusal().under(app.path()).addTo(problems);
                 yield Optional.empty();
             }
             case Result.Ok<AppDefinition> ok

@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import io.moorage.service.model.HealthCheckDefinition.Protocol;
+import io.moorage.workload.json.Cursor;
 import java.util.Optional;
 
 /** Reads one health check of a normalized definition. */

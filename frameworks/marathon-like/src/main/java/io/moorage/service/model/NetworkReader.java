@@ -1,7 +1,8 @@
 package io.moorage.service.model;
 
-import io.moorage.service.model.Networking.Mode;
 import io.moorage.service.model.Networking.Port;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.NetworkSpec.Mode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,46 +12,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads networks and ports of a normalized definition. */
+/** Reads the ports of a normalized definition. */
 final class NetworkReader {
     private static final Set<String> PROTOCOLS = Set.of("tcp", "udp", "udp,tcp");
     private static final String DEFAULT_NAME = "default";
 
     private NetworkReader() {}
 
-    static Networking read(Cursor app) {
-        var mode = readMode(app);
+    static Networking read(Cursor app, Mode mode) {
         boolean require = app.bool("requirePorts", false) && mode == Mode.HOST;
         var ports = switch (mode) {
             case HOST -> readDefinitions(app);
-            case BRIDGE -> padMappings(app, readMappings(app));
+            case BRIDGE -> padMappings(app, readMappings(app, 0));
+            case NAMED -> readMappings(app, Networking.UNPUBLISHED);
         };
         checkUnique(app, mode, ports);
         return new Networking(mode, ports, require);
-    }
-
-    private static Mode readMode(Cursor app) {
-        var networks = app.objects("networks", AppLimits.PORTS_MAX);
-        if (networks.isEmpty()) {
-            return Mode.HOST;
-        }
-        if (networks.size() > 1) {
-            app.invalidAt("networks", "Only one network is supported; got %d.", networks.size());
-        }
-        var network = networks.get(0);
-        if (network.has("name")) {
-            network.invalidAt("name", "Named networks are not supported; use mode 'host' or 'container/bridge'.");
-        }
-        return switch (network.text("mode", AppLimits.NAME_LENGTH_MAX)
-                .orElse("container")
-                .toLowerCase(Locale.ROOT)) {
-            case "host" -> Mode.HOST;
-            case "container/bridge" -> Mode.BRIDGE;
-            default -> {
-                network.invalidAt("mode", "Only 'host' and 'container/bridge' are supported; choose one of them.");
-                yield Mode.HOST;
-            }
-        };
     }
 
     private static List<Port> readDefinitions(Cursor app) {
@@ -76,15 +53,15 @@ final class NetworkReader {
         return ports;
     }
 
-    private static List<Port> readMappings(Cursor app) {
+    private static List<Port> readMappings(Cursor app, int defaultHostPort) {
         var container = app.object("container");
         if (container.isEmpty() || !container.get().has("portMappings")) {
-            return List.of(new Port(0, 0, 0, "tcp", Optional.of(DEFAULT_NAME), new TreeMap<>()));
+            return List.of(new Port(0, defaultHostPort, 0, "tcp", Optional.of(DEFAULT_NAME), new TreeMap<>()));
         }
         return container.get().objects("portMappings", AppLimits.PORTS_MAX).stream()
                 .map(entry -> new Port(
                         entry.integer("containerPort", 0, 0, AppLimits.PORT_MAX),
-                        entry.integer("hostPort", 0, 0, AppLimits.PORT_MAX),
+                        entry.integer("hostPort", defaultHostPort, 0, AppLimits.PORT_MAX),
                         entry.integer("servicePort", 0, 0, AppLimits.PORT_MAX),
                         protocol(entry),
                         name(entry),
@@ -123,7 +100,7 @@ final class NetworkReader {
             var bindings = Stream.of(port.protocol().split(",", -1))
                     .map(protocol -> number + (mode == Mode.HOST ? "" : protocol))
                     .toList();
-            if (number != 0 && bindings.stream().anyMatch(numbers::contains)) {
+            if (number > 0 && bindings.stream().anyMatch(numbers::contains)) {
                 app.invalidAt(field, "Duplicate port %d. Use unique ports, or 0 to assign one automatically.", number);
             }
             numbers.addAll(bindings);

@@ -1,5 +1,7 @@
 package io.moorage.service.model;
 
+import io.moorage.workload.spec.NetworkSpec.Mode;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +14,11 @@ import java.util.TreeMap;
  * @param requirePorts whether the ports named are demanded of the host; only in host mode
  */
 public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
+    /** The host port of a port that is reachable only on a named network. */
+    public static final int UNPUBLISHED = -1;
+
     public Networking {
         ports = List.copyOf(ports);
-    }
-
-    /** Where the ports are. */
-    public enum Mode {
-        HOST,
-        BRIDGE
     }
 
     /**
@@ -40,16 +39,24 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
             labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
         }
 
+        /** Returns the port that the task listens on, given its host port. */
+        public int inside(int assigned) {
+            if (containerPort != 0) {
+                return containerPort;
+            }
+            return assigned == UNPUBLISHED ? servicePort : assigned;
+        }
+
         public Port withServicePort(int assigned) {
             return new Port(containerPort, hostPort, assigned, protocol, name, labels);
         }
     }
 
-    /** The host port that this port demands, 0 if any will do. */
+    /** The host port that this port demands, 0 if any will do, or {@link #UNPUBLISHED}. */
     public int demanded(Port port) {
         return switch (mode) {
             case HOST -> requirePorts ? port.servicePort() : 0;
-            case BRIDGE -> port.hostPort();
+            case BRIDGE, NAMED -> port.hostPort();
         };
     }
 
@@ -57,8 +64,19 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
     public int requested(Port port) {
         return switch (mode) {
             case HOST -> port.servicePort();
-            case BRIDGE -> port.containerPort();
+            case BRIDGE, NAMED -> port.containerPort();
         };
+    }
+
+    /** Returns each port's host port, or its container port if it has none. */
+    public List<Integer> reachable(List<Integer> assigned) {
+        var reachable = new ArrayList<>(assigned);
+        for (int i = 0; i < reachable.size(); i++) {
+            if (assigned.get(i) == UNPUBLISHED) {
+                reachable.set(i, ports.get(i).inside(UNPUBLISHED));
+            }
+        }
+        return reachable;
     }
 
     public List<Integer> servicePorts() {

@@ -1,6 +1,8 @@
 package io.moorage.service.model;
 
+import io.moorage.workload.json.Problems;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Why something is not done.
@@ -39,6 +41,24 @@ public record Refusal(Kind kind, String message, List<Problem> details, List<Str
 
     public static Refusal of(Kind kind, String message) {
         return new Refusal(kind, message, List.of(), List.of());
+    }
+
+    /** Returns the rejection of a document, if it has problems. As in Marathon, wrong types hide wrong values. */
+    static Optional<Refusal> ofProblems(Problems problems) {
+        boolean malformed = problems.all().stream().anyMatch(Problems.Problem::wrongType);
+        var details = problems.all().stream()
+                .filter(problem -> problem.wrongType() == malformed)
+                .map(problem -> new Problem(problem.path(), problem.message()))
+                .toList();
+        return details.isEmpty()
+                ? Optional.empty()
+                : Optional.of(malformed ? invalidJson(details) : invalidObject(details));
+    }
+
+    /** Adds the details to the problems of an enclosing document. */
+    void addTo(Problems problems) {
+        details.forEach(
+                detail -> problems.add(new Problems.Problem(detail.path(), detail.error(), kind == Kind.MALFORMED)));
     }
 
     /** Values that JSON cannot be read into. */

@@ -1,7 +1,9 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Problems;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,7 @@ public final class RetainedFields {
 
     /** Returns the top-level fields of the updated app that are neither in the update nor at their default. */
     public static List<String> of(AppDefinition updated, ObjectNode update) {
-        var given = DeprecatedForms.rewrite(update, new Problems());
+        var given = DeprecatedForms.rewrite(update, new Problems(Dialect.MARATHON));
         var fields = AppWriter.write(updated);
         if (!updated.networking().requirePorts()) {
             // An assigned service port is not a setting.

@@ -1,6 +1,8 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.workload.json.Cursor;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -10,24 +12,24 @@ import java.util.function.Predicate;
  */
 final class UnsupportedFields {
     private static final Predicate<JsonNode> EMPTY = node -> node.isContainerNode() && node.isEmpty();
-    private static final Predicate<JsonNode> BLANK =
-            node -> node.isTextual() && node.asText().isEmpty();
-    private static final Predicate<JsonNode> ZERO = node -> node.isNumber() && node.asInt() == 0;
+
     private static final Predicate<JsonNode> FALSE = node -> node.isBoolean() && !node.asBoolean();
     private static final Map<String, Predicate<JsonNode>> HARMLESS = Map.ofEntries(
-            Map.entry("user", BLANK),
-            Map.entry("gpus", ZERO),
             Map.entry("secrets", EMPTY),
             Map.entry("readinessChecks", EMPTY),
             Map.entry("check", EMPTY),
             Map.entry("tty", FALSE),
-            Map.entry("resourceLimits", EMPTY),
-            Map.entry("executor", BLANK.or(node -> node.asText().equals("//cmd"))),
-            Map.entry("ipAddress", EMPTY));
+            Map.entry("resourceLimits", EMPTY));
 
     private UnsupportedFields() {}
 
     static void check(Cursor app) {
+        for (var path : List.of("container/linuxInfo", "container/docker/pullConfig", "container/docker/credential")) {
+            var value = app.node().at("/" + path);
+            if (!value.isMissingNode() && !value.isNull()) {
+                app.invalidAt(path, "This field is not supported yet. Remove it.");
+            }
+        }
         HARMLESS.forEach((name, harmless) -> {
             if (app.has(name) && !harmless.test(app.node().get(name))) {
                 app.invalidAt(

@@ -13,11 +13,13 @@ import io.moorage.service.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.spec.TaskCandidate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Apps without instances, and agents, for the tests of deciders. */
 final class Candidates {
@@ -26,7 +28,8 @@ final class Candidates {
     static Candidate of(String field) {
         var json = "{'id':'/a','cmd':'x',%s}".formatted(field).replace('\'', '"');
         var read = AppReader.read(((Parsed.Document) JsonText.parse(json)).node(), Optional.empty());
-        return new Candidate(((Result.Ok<AppDefinition>) read).value(), List.of(), List.of(), List.of());
+        var app = ((Result.Ok<AppDefinition>) read).value();
+        return new Candidate(app, new TaskCandidate(app.spec(), 1, List.of(), Stream.empty()), List.of());
     }
 
     /** @param firstPort of ten */

@@ -3,11 +3,15 @@ package io.moorage.service.engine;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.DeciderContract;
+import io.moorage.workload.spec.TaskCandidate;
 
 class ConstraintDeciderTest extends DeciderContract<Candidate> {
     @Override
     protected Decider<Candidate> decider() {
-        return new ConstraintDecider();
+        return TaskCandidate.deciders("constraints", Candidate::task).stream()
+                .filter(decider -> decider.name().equals("constraints"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override

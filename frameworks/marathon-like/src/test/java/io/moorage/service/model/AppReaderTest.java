@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.NetworkSpec;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,8 +58,8 @@ class AppReaderTest {
                 "'container':{'type':'LXC'}|422|/container/type",
                 "'container':{'type':'DOCKER'}|422|/container/docker/image",
                 "'container':{'docker':{}}|422|/container/docker/image",
-                "'container':{'volumes':[{'containerPath':'/a','hostPath':'/b'}]}|422|/container/volumes",
-                "'networks':[{'mode':'container','name':'x'}]|422|/networks(0)/name",
+                "'container':{'volumes':[{'containerPath':'/a'}]}|422|/container/volumes(0)/hostPath",
+                "'networks':[{'mode':'host','name':'x'}]|422|/networks(0)/name",
                 "'networks':[{'mode':'container/bridge'}]|422|/networks",
                 "'portDefinitions':[{'port':70000}]|422|/portDefinitions(0)/port",
                 "'portDefinitions':[{'port':80},{'port':80}]|422|/portDefinitions",
@@ -84,10 +85,13 @@ class AppReaderTest {
                 "'role':'gold','acceptedResourceRoles':['silver']|422|/acceptedResourceRoles",
                 "'acceptedResourceRoles':['gold','silver']|422|/acceptedResourceRoles",
                 "'role':'-x'|422|/role",
+                "'acceptedResourceRoles':['-x']|422|/acceptedResourceRoles",
+                "'ipAddress':{'groups':[]}|422|/ipAddress/networkName",
+                "'ipAddress':{'networkName':'a'},'networks':[{'name':'b'}]|422|/ipAddress",
                 "'fetch':[{'extract':true}]|422|/fetch(0)/uri",
                 "'uris':[' ']|422|/fetch(0)/uri",
-                "'gpus':1|422|/gpus",
-                "'user':'root'|422|/user",
+                "'gpus':-1|422|/gpus",
+                "'user':'a b'|422|/user",
                 "'readinessChecks':[{}]|422|/readinessChecks"
             })
     void shouldRefuseEachFieldWithItsPath(String field, int status, String path) {
@@ -134,7 +138,7 @@ class AppReaderTest {
         var app = read("{'id':'a/b','cmd':'run','wings':2}");
         // then
         assertThat(app.id().value()).isEqualTo("/a/b");
-        assertThat(app.sizes()).isEqualTo(new Sizes(1, 128, 0));
+        assertThat(app.spec().sizes()).isEqualTo(new Sizes(1, 128, 0));
         assertThat(app.instances()).isEqualTo(1);
         assertThat(app.backoff()).isEqualTo(new AppDefinition.BackoffSeconds(1, 1.15, 300));
         assertThat(app.networking().ports()).hasSize(1);
@@ -147,7 +151,7 @@ class AppReaderTest {
                 read("{'id':'/a','ports':[0],'container':{'type':'DOCKER','docker':{'image':'nginx','network':'BRIDGE',"
                         + "'portMappings':[{'containerPort':80,'hostPort':0}]}}}");
         // then
-        assertThat(app.networking().mode()).isEqualTo(Networking.Mode.BRIDGE);
+        assertThat(app.networking().mode()).isEqualTo(NetworkSpec.Mode.BRIDGE);
         assertThat(app.networking().ports().get(0).containerPort()).isEqualTo(80);
         assertThat(read("{'id':'/a','cmd':'x','ports':[80,0]}").networking().servicePorts())
                 .containsExactly(80, 0);
@@ -173,9 +177,9 @@ class AppReaderTest {
         // when
         var merged = ((Result.Ok<AppDefinition>) AppReader.merge(app, parse("{'args':['y'],'mem':64}"))).value();
         // then
-        assertThat(merged.cmd()).isEmpty();
-        assertThat(merged.args()).containsExactly("y");
-        assertThat(merged.env()).isEqualTo(app.env());
+        assertThat(merged.spec().command().line()).isEmpty();
+        assertThat(merged.spec().command().arguments()).containsExactly("y");
+        assertThat(merged.spec().env()).isEqualTo(app.spec().env());
         assertThat(merged.instances()).isEqualTo(3);
     }
 
@@ -187,6 +191,9 @@ class AppReaderTest {
                 "'healthChecks':[{'protocol':'TCP','path':'/x'}]|'healthChecks':[{'protocol':'TCP'}]",
                 "'constraints':[['a','UNIQUE'],['a','unique']]|'constraints':[['a','UNIQUE']]",
                 "'acceptedResourceRoles':[]|'instances':1",
+                "'ipAddress':{'networkName':'n'},$'USER'}}|'networks':[{'name':'n'}],'container':{'docker':{'image':'i'}}",
+                "'ipAddress':{'networkName':'n','discovery':{'ports':[{'number':80}]}}|'networks':[{'name':'n'}],'container':{'portMappings':[{'containerPort':80}]}",
+                "'user':'','executor':'//cmd','gpus':0,'resources':{'a':0},'ipAddress':{}|'instances':1",
                 "'fetch':[],'uris':['/a']|'fetch':[{'uri':'/a'}]",
                 "'fetch':[{'uri':'/a'}],'uris':['/a']|'fetch':[{'uri':'/a'}]",
                 "'portDefinitions':[{'protocol':'TCP'}],'networks':[{'mode':'HOST'}]|'portDefinitions':[{}]",

@@ -1,24 +1,29 @@
-package io.moorage.service.model;
+package io.moorage.workload.spec;
 
-import io.moorage.service.model.Constraint.Operator;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.spec.Constraint.Operator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Reads constraints: arrays of two or three texts. */
+/** Reads constraints: arrays of two or three strings. */
 final class ConstraintReader {
-    private static final String KNOWN = java.util.Arrays.toString(Operator.values());
+    private static final String KNOWN = Arrays.toString(Operator.values());
 
     private ConstraintReader() {}
 
-    static List<Constraint> read(Cursor app) {
+    static List<Constraint> read(Cursor workload) {
+        boolean marathon = workload.dialect() == Dialect.MARATHON;
+        int lengthMax = workload.dialect() == Dialect.CHRONOS ? Integer.MAX_VALUE : Cursor.NAME_LENGTH_MAX;
         var constraints = new ArrayList<Constraint>();
-        for (var entry : app.array("constraints", AppLimits.CONSTRAINTS_MAX)) {
+        for (var entry : workload.array("constraints", SpecLimits.CONSTRAINTS_MAX)) {
             var parts = entry.elements(3).stream()
-                    .map(part -> part.asText(AppLimits.NAME_LENGTH_MAX))
+                    .map(part -> part.asText(lengthMax))
                     .flatMap(Optional::stream)
                     .toList();
             if (parts.size() < 2) {
@@ -27,7 +32,7 @@ final class ConstraintReader {
                 readOne(entry, parts).ifPresent(constraints::add);
             }
         }
-        return constraints.stream().distinct().toList();
+        return marathon ? constraints.stream().distinct().toList() : constraints;
     }
 
     private static Optional<Constraint> readOne(Cursor at, List<String> parts) {
@@ -36,7 +41,7 @@ final class ConstraintReader {
             if (operator.name().equals(name)) {
                 var value = parts.size() == 3 ? Optional.of(parts.get(2)) : Optional.<String>empty();
                 checkValue(at, operator, value);
-                return Optional.of(new Constraint(parts.get(0), operator, value));
+                return Optional.of(new Constraint(parts.get(0), operator, value, at.dialect() != Dialect.MARATHON));
             }
         }
         at.invalid("Unknown operator '%s'. Use one of %s.", Cursor.shorten(parts.get(1)), KNOWN);
@@ -51,15 +56,19 @@ final class ConstraintReader {
                 }
             }
             case CLUSTER -> {}
-            case LIKE, UNLIKE -> checkRegex(at, operator, value.orElse(""));
+            case LIKE, UNLIKE -> checkRegex(at, operator, value);
             case GROUP_BY -> {
                 if (value.isPresent()) {
                     checkNumber(at, operator, value);
                 }
             }
             case MAX_PER -> checkNumber(at, operator, value);
-            case IS -> {
-                if (!value.map(v -> v.matches("[a-zA-Z0-9_/.-]*")).orElse(false)) {
+            case IS, EQUALS -> {
+                if (value.isEmpty()) {
+                    at.invalid("%s needs a value.", operator);
+                } else if (operator == Operator.IS
+                        && at.dialect() == Dialect.MARATHON
+                        && !value.get().matches("[a-zA-Z0-9_/.-]*")) {
                     at.invalid("IS needs a value consisting of letters, digits, '_', '/', '.' and '-'.");
                 }
             }
@@ -72,15 +81,16 @@ final class ConstraintReader {
         }
     }
 
-    private static void checkRegex(Cursor at, Operator operator, String regex) {
-        if (regex.isEmpty()) {
+    private static void checkRegex(Cursor at, Operator operator, Optional<String> value) {
+        var regex = value.orElse("");
+        if (value.isEmpty() || (regex.isEmpty() && at.dialect() != Dialect.CHRONOS)) {
             at.invalid("%s needs a regular expression.", operator);
             return;
         }
         try {
             Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
-            at.invalid("'%s' is not a valid regular expression: %s.", regex, e.getDescription());
+            at.invalid("'%s' is not a valid regular expression: %s.", Cursor.shorten(regex), e.getDescription());
         }
     }
 }

@@ -1,0 +1,178 @@
+package io.moorage.workload.spec;
+
+import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
+import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.FetchUri;
+import io.moorage.api.NamedNetwork;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.offer.RoleClaim;
+import io.moorage.workload.offer.Sizes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The reader of task specifications. It reads Marathon's syntax; an API overrides the parts that it spells differently.
+ * Stored definitions are read with it too, so it must keep accepting what an earlier version accepted.
+ */
+@Experimental(since = "0.2")
+public abstract class SpecReader {
+    private static final Set<String> BUILT_IN =
+            Set.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS, Resources.PORTS);
+    private static final Pattern RESOURCE_NAME = Pattern.compile("[^\\s\\p{Cntrl}:;()]+");
+    private static final Pattern USER_NAME = Pattern.compile("(?!-)[^\\s\\p{Cntrl}/]*");
+
+    /** Reads the specification of a workload. The result is meaningful only if no problem was reported. */
+    public final TaskSpec read(Cursor workload) {
+        var sizes = sizes(workload);
+        var spec = new TaskSpec(
+                command(workload),
+                env(workload),
+                fetch(workload),
+                user(workload),
+                executor(workload),
+                container(workload),
+                network(workload),
+                new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
+                claim(workload),
+                ConstraintReader.read(workload));
+        var field = workload.has("networks") ? "networks" : "container";
+        if (spec.network().mode() == NetworkSpec.Mode.BRIDGE && spec.image().isEmpty()) {
+            workload.invalidAt(field, "A bridge network needs a container with an image.");
+        }
+        var named = spec.network().named();
+        if (named.stream().map(NamedNetwork::name).distinct().count() < named.size()) {
+            workload.invalidAt(field, "Must not name a network twice.");
+        }
+        return spec;
+    }
+
+    protected abstract TaskCommand command(Cursor workload);
+
+    /** Reads CPUs, memory and disk. */
+    protected Sizes sizes(Cursor workload) {
+        return new Sizes(
+                workload.number("cpus", 1, 0.001, SpecLimits.CPUS_MAX),
+                workload.number("mem", 128, 0, SpecLimits.AMOUNT_MAX),
+                workload.number("disk", 0, 0, SpecLimits.AMOUNT_MAX));
+    }
+
+    protected RoleClaim claim(Cursor workload) {
+        return RoleClaim.of(role(workload).orElse(Role.DEFAULT));
+    }
+
+    /** Reads the role, if the workload names one. */
+    public static Optional<Role> role(Cursor workload) {
+        return workload.text("role", NAME_LENGTH_MAX)
+                .map(name -> RoleClaim.readRole(name, problem -> workload.invalidAt("role", "%s", problem)));
+    }
+
+    protected Map<String, String> env(Cursor workload) {
+        var env = new HashMap<String, String>();
+        workload.entries("env", SpecLimits.ENV_MAX).forEach((name, value) -> {
+            if (name.contains("=")) {
+                workload.invalidAt("env", "The name '%s' must have no equals sign.", Cursor.shorten(name));
+            } else if (value.has("secret")) {
+                value.invalid("Secrets are not supported yet. Use a plain string.");
+            } else {
+                value.asText(VALUE_LENGTH_MAX).ifPresent(text -> env.put(name, text));
+            }
+        });
+        return env;
+    }
+
+    protected List<FetchUri> fetch(Cursor workload) {
+        var all = new ArrayList<>(fetchEntries(workload, "destPath"));
+        for (var uri : uris(workload)) {
+            if (all.stream().noneMatch(listed -> listed.value().equals(uri.value()))) {
+                all.add(uri);
+            }
+        }
+        if (all.size() > SpecLimits.URIS_MAX) {
+            workload.invalidAt("uris", "Too many entries together with 'fetch' (limit %d).", SpecLimits.URIS_MAX);
+        }
+        return all;
+    }
+
+    protected Optional<String> user(Cursor workload) {
+        return userName(workload, "user");
+    }
+
+    protected Optional<ExecutorSpec> executor(Cursor workload) {
+        return workload.text("executor", VALUE_LENGTH_MAX)
+                .filter(path -> !path.isBlank() && !path.equals("//cmd"))
+                .map(ExecutorSpec.WithArguments::new);
+    }
+
+    protected Optional<ContainerSpec> container(Cursor workload) {
+        return workload.object("container").map(ContainerReader::read);
+    }
+
+    protected NetworkSpec network(Cursor workload) {
+        return ContainerReader.networks(workload);
+    }
+
+    /** Reads {@code fetch}, whose entries name their destination in the given field. */
+    protected static List<FetchUri> fetchEntries(Cursor workload, String destinationField) {
+        var entries = new ArrayList<FetchUri>();
+        for (var entry : workload.objects("fetch", SpecLimits.URIS_MAX)) {
+            var uri = entry.requiredText("uri", VALUE_LENGTH_MAX);
+            if (!uri.isBlank()) {
+                entries.add(new FetchUri(
+                        uri,
+                        entry.bool("executable", false),
+                        entry.bool("extract", true),
+                        entry.text(destinationField, VALUE_LENGTH_MAX).filter(path -> !path.isEmpty())));
+                entry.get("cache"); // Accepted, but nothing is cached.
+                entry.rejectUnknown();
+            }
+        }
+        return entries;
+    }
+
+    protected static List<FetchUri> uris(Cursor workload) {
+        var uris = workload.texts("uris", SpecLimits.URIS_MAX, VALUE_LENGTH_MAX);
+        if (uris.stream().anyMatch(String::isBlank)) {
+            workload.invalidAt("uris", "Must not contain an empty URI.");
+            return List.of();
+        }
+        return uris.stream().map(FetchUri::of).toList();
+    }
+
+    protected static Optional<String> userName(Cursor workload, String field) {
+        var user = workload.text(field, NAME_LENGTH_MAX).filter(name -> !name.isEmpty());
+        if (user.isPresent() && !USER_NAME.matcher(user.get()).matches()) {
+            workload.invalidAt(field, "Must be a user name without spaces, slashes or a leading dash.");
+        }
+        return user;
+    }
+
+    private static SortedMap<String, Scalar> otherResources(Cursor workload) {
+        var amounts = new TreeMap<String, Scalar>();
+        amounts.put(Resources.GPUS, Scalar.of(workload.integer("gpus", 0, 0, SpecLimits.GPUS_MAX)));
+        workload.entries("resources", SpecLimits.RESOURCES_MAX).forEach((name, value) -> {
+            double amount = value.asAmount(SpecLimits.AMOUNT_MAX).orElse(0.0);
+            if (BUILT_IN.contains(name)) {
+                value.invalid("Must not be in 'resources', which is only for custom resources.");
+            } else if (!RESOURCE_NAME.matcher(name).matches()) {
+                value.invalid("Must be a resource name without spaces, colons, semicolons or parentheses.");
+            } else if (amount > 0 && amount < 0.001) {
+                value.invalid("Must be 0 or at least 0.001.");
+            } else {
+                amounts.put(name, Scalar.of(amount));
+            }
+        });
+        return amounts;
+    }
+}

@@ -1,0 +1,92 @@
+package io.moorage.workload.spec;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
+import java.util.TreeMap;
+
+/** The writer of a specification's parts, in the syntax of {@link SpecReader}. Each method adds fields to its argument. */
+@Experimental(since = "0.2")
+public final class SpecWriter {
+    private SpecWriter() {}
+
+    /** Writes {@code gpus} and {@code resources} only if they are used, because clients fail on unknown fields. */
+    public static void otherResources(ObjectNode json, TaskSpec spec) {
+        spec.sizes().others().forEach((name, amount) -> {
+            var parent = name.equals(Resources.GPUS) ? json : json.withObjectProperty("resources");
+            if (amount.thousandths() % 1000 == 0) {
+                parent.put(name, (int) amount.units());
+            } else {
+                parent.put(name, amount.units());
+            }
+        });
+    }
+
+    public static void userAndExecutor(ObjectNode json, TaskSpec spec) {
+        spec.user().ifPresent(user -> json.put("user", user));
+        spec.executor().ifPresent(executor -> json.put("executor", executor.program()));
+    }
+
+    public static void env(ObjectNode json, TaskSpec spec) {
+        new TreeMap<>(spec.env()).forEach(json.putObject("env")::put);
+    }
+
+    public static void constraints(ObjectNode json, TaskSpec spec) {
+        var list = json.putArray("constraints");
+        for (var constraint : spec.constraints()) {
+            var parts = list.addArray()
+                    .add(constraint.field())
+                    .add(constraint.operator().name());
+            constraint.value().ifPresent(parts::add);
+        }
+    }
+
+    public static void fetch(ObjectNode json, TaskSpec spec) {
+        var list = json.putArray("fetch");
+        for (var uri : spec.fetch()) {
+            var entry = list.addObject()
+                    .put("uri", uri.value())
+                    .put("extract", uri.extract())
+                    .put("executable", uri.executable())
+                    .put("cache", false);
+            uri.outputFile().ifPresent(path -> entry.put("destPath", path));
+        }
+    }
+
+    public static void network(ObjectNode json, NetworkSpec network) {
+        var list = json.putArray("networks");
+        if (network.mode() != NetworkSpec.Mode.NAMED) {
+            list.addObject().put("mode", network.mode() == NetworkSpec.Mode.HOST ? "host" : "container/bridge");
+        }
+        for (var named : network.named()) {
+            var entry = list.addObject().put("mode", "container").put("name", named.name());
+            named.labels()
+                    .forEach((key, value) -> entry.withObjectProperty("labels").put(key, value));
+        }
+    }
+
+    public static void container(ObjectNode json, ContainerSpec container) {
+        var written = json.putObject("container").put("type", container.type().name());
+        if (!container.image().isEmpty()) {
+            var docker = written.putObject("docker")
+                    .put("image", container.image())
+                    .put("forcePullImage", container.forcePullImage())
+                    .put("privileged", container.privileged());
+            parameters(docker, container);
+        }
+        var volumes = written.putArray("volumes");
+        for (var volume : container.volumes()) {
+            volumes.addObject()
+                    .put("containerPath", volume.containerPath())
+                    .put("hostPath", volume.hostPath())
+                    .put("mode", volume.readOnly() ? "RO" : "RW");
+        }
+    }
+
+    public static void parameters(ObjectNode json, ContainerSpec container) {
+        var list = json.putArray("parameters");
+        for (var parameter : container.parameters()) {
+            list.addObject().put("key", parameter.key()).put("value", parameter.value());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.moorage.workload.spec;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The builder of one task from a specification and the details of its launch. */
+@Experimental(since = "0.2")
+public final class TaskBuilder {
+    private final TaskSpec spec;
+    private final SortedMap<String, String> env;
+    private TaskCommand command;
+    private Resources resources;
+    private List<ContainerInfo.PortMapping> mappings = List.of();
+
+    /** Starts a task with the framework's variables, which those of the specification override. */
+    public TaskBuilder(TaskSpec spec, Map<String, String> variables) {
+        this.spec = spec;
+        env = new TreeMap<>(variables);
+        env.putAll(spec.env());
+        command = spec.command();
+        resources = spec.sizes().toResources();
+    }
+
+    /** Replaces the command of the specification. */
+    public TaskBuilder command(TaskCommand replacement) {
+        command = replacement;
+        return this;
+    }
+
+    /** Requests host ports. The mappings are ignored on the host's network. */
+    public TaskBuilder ports(Value.Ranges hostPorts, List<ContainerInfo.PortMapping> portMappings) {
+        resources = resources.with(Resources.PORTS, hostPorts);
+        mappings = spec.network().mode() == NetworkSpec.Mode.HOST ? List.of() : portMappings;
+        return this;
+    }
+
+    /** Returns a shell command with the task's environment and user, for a health check. */
+    public CommandInfo checkCommand(String line) {
+        return CommandInfo.shell(line, env).as(spec.user());
+    }
+
+    /** Returns the task. A custom executor gets the task's ID and no resources of its own. */
+    public TaskInfo build(TaskId taskId, String name, AgentId agentId) {
+        var task = TaskInfo.builder(taskId, agentId).name(name).resources(resources);
+        if (spec.executor().isEmpty()) {
+            return task.command(commandInfo(command)).container(container()).build();
+        }
+        var custom = spec.executor().get();
+        var executor = new ExecutorInfo(
+                ExecutorInfo.Type.CUSTOM,
+                new ExecutorId(taskId.value()),
+                name,
+                "",
+                Resources.NONE,
+                commandInfo(TaskCommand.ofShell(custom.commandLine(command))),
+                container(),
+                Blob.EMPTY,
+                Optional.empty(),
+                new TreeMap<>());
+        return task.executor(Optional.of(executor))
+                .data(Blob.utf8(custom.taskData(command)))
+                .build();
+    }
+
+    private CommandInfo commandInfo(TaskCommand given) {
+        if (given.usesShell()) {
+            return new CommandInfo(true, given.line(), List.of(), env, spec.fetch(), spec.user());
+        }
+        // The program of an image is its entry point.
+        var program = spec.image().isPresent() ? "" : given.argv().getFirst();
+        return new CommandInfo(false, program, given.argv(), env, spec.fetch(), spec.user());
+    }
+
+    private Optional<ContainerInfo> container() {
+        var container = spec.container().orElse(ContainerSpec.PROCESS);
+        var networks = spec.network().named();
+        if (container.image().isEmpty()) {
+            return container.volumes().isEmpty() && networks.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ContainerInfo.process(container.volumes(), networks, mappings));
+        }
+        return Optional.of(new ContainerInfo(
+                container.image(),
+                spec.network().mode() == NetworkSpec.Mode.HOST
+                        ? ContainerInfo.Network.HOST
+                        : ContainerInfo.Network.BRIDGE,
+                mappings,
+                container.volumes(),
+                container.parameters(),
+                container.forcePullImage(),
+                container.privileged(),
+                networks));
+    }
+}

@@ -1,0 +1,133 @@
+package io.moorage.workload.spec;
+
+import io.moorage.api.Experimental;
+import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.Decider;
+import io.moorage.workload.offer.RuntimeDecider;
+import io.moorage.workload.offer.ScalarDecider;
+import io.moorage.workload.offer.StayingDecider;
+import io.moorage.workload.offer.Verdict;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A specification during one offer round, with the locations of the workload's active tasks. A location maps attribute
+ * names, including {@link AgentOffer#HOSTNAME}, to an agent's values.
+ */
+@Experimental(since = "0.2")
+public final class TaskCandidate {
+    private static final RuntimeDecider<TaskSpec> RUNTIME =
+            new RuntimeDecider<>(spec -> spec.image().isPresent());
+
+    private final TaskSpec spec;
+    private final Groups noPeers = new Groups(Set.of(), 0);
+    private final Map<String, Groups> peers = new HashMap<>();
+
+    /**
+     * Creates a candidate.
+     *
+     * @param wanted the number of tasks that should be active at once
+     * @param offers all offers of the round
+     * @param locations those of the active tasks; consumed only if a constraint needs them
+     */
+    public TaskCandidate(TaskSpec spec, int wanted, List<AgentOffer> offers, Stream<Map<String, String>> locations) {
+        this.spec = spec;
+        if (spec.dependsOnPeers()) {
+            boolean grouped = spec.constraints().stream()
+                    .anyMatch(constraint -> constraint.operator() == Constraint.Operator.GROUP_BY);
+            var eligible = grouped ? offers.stream().filter(this::eligible).toList() : List.<AgentOffer>of();
+            spec.constraints().stream()
+                    .filter(Constraint::dependsOnPeers)
+                    .map(Constraint::attribute)
+                    .forEach(name -> peers.put(name, new Groups(values(name, eligible), wanted)));
+            locations.forEach(this::count);
+        }
+    }
+
+    /**
+     * Returns the deciders for every requirement of a specification.
+     *
+     * @param constraintsName the name under which explanations list failed constraints
+     */
+    public static <W> List<Decider<W>> deciders(String constraintsName, Function<W, TaskCandidate> candidate) {
+        var spec = candidate.andThen(TaskCandidate::spec);
+        return List.of(
+                new RuntimeDecider<>(work -> spec.apply(work).image().isPresent()),
+                new ConstraintDecider<>(constraintsName, candidate),
+                new StayingDecider<>(),
+                new ScalarDecider<>(spec.andThen(TaskSpec::sizes), spec.andThen(TaskSpec::claim)));
+    }
+
+    public TaskSpec spec() {
+        return spec;
+    }
+
+    /** Counts a new task, and returns the location to store with it: only the attributes that later rounds compare. */
+    public Map<String, String> place(AgentOffer offer) {
+        var location = new HashMap<String, String>();
+        peers.keySet().forEach(name -> offer.attribute(name).ifPresent(value -> location.put(name, value)));
+        count(location);
+        return Map.copyOf(location);
+    }
+
+    private void count(Map<String, String> location) {
+        peers.forEach((name, groups) -> Optional.ofNullable(location.get(name)).ifPresent(groups::add));
+    }
+
+    private static Set<String> values(String attribute, List<AgentOffer> offers) {
+        return offers.stream()
+                .flatMap(offer -> offer.attribute(attribute).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Excludes unsuitable agents, each of which would form an empty group that blocks GROUP_BY. */
+    private boolean eligible(AgentOffer offer) {
+        return RUNTIME.decide(spec, offer) instanceof Verdict.Yes
+                && spec.sizes().others().keySet().stream()
+                        .allMatch(name -> offer.free(spec.claim()).thousandths(name) > 0)
+                && spec.constraints().stream()
+                        .allMatch(constraint -> constraint.dependsOnPeers()
+                                || constraint.holds(offer.attribute(constraint.attribute()), noPeers));
+    }
+
+    private Verdict checkConstraints(AgentOffer offer) {
+        for (var constraint : spec.constraints()) {
+            var found = offer.attribute(constraint.attribute());
+            var groups = peers.getOrDefault(constraint.attribute(), noPeers);
+            if (!constraint.holds(found, groups)) {
+                return new Verdict.No(
+                        Verdict.Reason.CONSTRAINT,
+                        "agent '%s' (%s) does not meet constraint '%s': %s"
+                                .formatted(
+                                        offer.agentId().value(),
+                                        offer.host(),
+                                        constraint,
+                                        cause(constraint, found, groups)));
+            }
+        }
+        return Verdict.YES;
+    }
+
+    private static String cause(Constraint constraint, Optional<String> found, Groups groups) {
+        if (found.isEmpty()) {
+            return "it has no attribute '%s'".formatted(constraint.field());
+        }
+        return constraint.dependsOnPeers()
+                ? "its %s is '%s' (instances with that value: %d of %d)"
+                        .formatted(constraint.field(), found.get(), groups.size(found.get()), groups.tasks())
+                : "it has '%s'".formatted(found.get());
+    }
+
+    private record ConstraintDecider<W>(String name, Function<W, TaskCandidate> candidate) implements Decider<W> {
+        @Override
+        public Verdict decide(W work, AgentOffer offer) {
+            return candidate.apply(work).checkConstraints(offer);
+        }
+    }
+}

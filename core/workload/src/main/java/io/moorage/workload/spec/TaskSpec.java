@@ -1,0 +1,44 @@
+package io.moorage.workload.spec;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.FetchUri;
+import io.moorage.workload.offer.RoleClaim;
+import io.moorage.workload.offer.Sizes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The description of a workload's tasks, independent of the API that it was submitted to. {@link SpecReader} reads it,
+ * {@link TaskCandidate} places it and {@link TaskBuilder} turns it into tasks.
+ *
+ * @param user empty for the user of the agent or image
+ */
+@Experimental(since = "0.2")
+public record TaskSpec(
+        TaskCommand command,
+        Map<String, String> env,
+        List<FetchUri> fetch,
+        Optional<String> user,
+        Optional<ExecutorSpec> executor,
+        Optional<ContainerSpec> container,
+        NetworkSpec network,
+        Sizes sizes,
+        RoleClaim claim,
+        List<Constraint> constraints) {
+    public TaskSpec {
+        env = Map.copyOf(env);
+        fetch = List.copyOf(fetch);
+        constraints = List.copyOf(constraints);
+    }
+
+    /** Returns the Docker image, or empty for a process. */
+    public Optional<String> image() {
+        return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());
+    }
+
+    /** Returns whether placement depends on where the workload's other tasks run. */
+    public boolean dependsOnPeers() {
+        return !constraints.isEmpty() && constraints.stream().anyMatch(Constraint::dependsOnPeers);
+    }
+}

@@ -1,0 +1,36 @@
+package io.moorage.batch.model;
+
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.ContainerSpec;
+import io.moorage.workload.spec.SpecReader;
+import io.moorage.workload.spec.TaskCommand;
+import java.util.Optional;
+
+/** The reader of a batch job's task specification. */
+final class BatchSpecReader extends SpecReader {
+    /** Returns a placeholder, because {@link JobDefinition.Work} has the command of each task. */
+    @Override
+    protected TaskCommand command(Cursor job) {
+        return TaskCommand.ofShell("");
+    }
+
+    @Override
+    protected Optional<ContainerSpec> container(Cursor job) {
+        return super.container(job).map(given -> {
+            if (given.equals(ContainerSpec.PROCESS)) {
+                job.invalidAt(
+                        "container/docker",
+                        "A container needs an image or volumes. Specify {\"image\": NAME}, or omit the container.");
+            }
+            return given.image().isEmpty()
+                    ? given
+                    : new ContainerSpec(
+                            ContainerSpec.Type.DOCKER,
+                            given.image(),
+                            given.forcePullImage(),
+                            given.privileged(),
+                            given.parameters(),
+                            given.volumes());
+        });
+    }
+}

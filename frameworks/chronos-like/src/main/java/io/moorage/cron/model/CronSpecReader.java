@@ -1,0 +1,160 @@
+package io.moorage.cron.model;
+
+import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
+import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
+
+import io.moorage.api.FetchUri;
+import io.moorage.api.NamedNetwork;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.ContainerReader;
+import io.moorage.workload.spec.ContainerSpec;
+import io.moorage.workload.spec.ExecutorSpec;
+import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.SpecLimits;
+import io.moorage.workload.spec.SpecReader;
+import io.moorage.workload.spec.TaskCommand;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The reader of a task specification in Chronos' syntax. */
+final class CronSpecReader extends SpecReader {
+    private static final Pattern URL = Pattern.compile("(?i)(https?|ftps?)://.*", Pattern.DOTALL);
+
+    private enum NetworkMode {
+        HOST,
+        BRIDGE,
+        USER
+    }
+
+    @Override
+    protected TaskCommand command(Cursor job) {
+        var line = job.text("command", "", JobLimits.COMMAND_LENGTH_MAX);
+        if (URL.matcher(line).matches()) {
+            job.invalid(
+                    "Field 'command' is a URL, but fetching commands is not supported yet. Add the URL to 'uris' and set 'command' to run the downloaded file.");
+        }
+        return new TaskCommand(
+                line, job.bool("shell", true), job.texts("arguments", JobLimits.ARGUMENTS_MAX, VALUE_LENGTH_MAX));
+    }
+
+    @Override
+    protected Sizes sizes(Cursor job) {
+        return new Sizes(
+                size(job, "cpus", 0.1, SpecLimits.CPUS_MAX),
+                size(job, "mem", 128, SpecLimits.AMOUNT_MAX),
+                size(job, "disk", 256, SpecLimits.AMOUNT_MAX));
+    }
+
+    private static double size(Cursor job, String name, double absent, double max) {
+        double value = job.number(name, absent, 0, max);
+        return value == 0 ? absent : value;
+    }
+
+    @Override
+    protected Map<String, String> env(Cursor job) {
+        var env = new HashMap<String, String>();
+        for (var variable : job.objects("environmentVariables", SpecLimits.ENV_MAX)) {
+            var name = variable.text("name", "", VALUE_LENGTH_MAX);
+            if (name.isEmpty() || name.contains("=")) {
+                job.invalid(
+                        "Invalid environment variable name '%.60s': must not be empty or contain an equals sign.",
+                        name);
+            }
+            env.put(name, variable.text("value", "", VALUE_LENGTH_MAX));
+        }
+        return env;
+    }
+
+    /** Reads either of Chronos' two forms. A job that was read from the API has both. */
+    @Override
+    protected List<FetchUri> fetch(Cursor job) {
+        var fetch = fetchEntries(job, "output_file");
+        var uris = uris(job);
+        if (!fetch.isEmpty()
+                && !uris.isEmpty()
+                && !fetch.stream().map(uri -> FetchUri.of(uri.value())).toList().equals(uris)) {
+            job.invalid("Fields 'fetch' and 'uris' conflict. Specify only one of them.");
+        }
+        return fetch.isEmpty() ? uris : fetch;
+    }
+
+    /** Treats root as the default user, because Chronos writes it into every job that names none. */
+    @Override
+    protected Optional<String> user(Cursor job) {
+        return userName(job, "runAsUser").filter(name -> !name.equals("root"));
+    }
+
+    @Override
+    protected Optional<ExecutorSpec> executor(Cursor job) {
+        return job.text("executor", VALUE_LENGTH_MAX)
+                .filter(program -> !program.isBlank())
+                .map(program -> new ExecutorSpec.WithData(
+                        program,
+                        job.text("executorFlags", "", VALUE_LENGTH_MAX),
+                        job.text("taskInfoData", "", JobLimits.COMMAND_LENGTH_MAX)));
+    }
+
+    @Override
+    protected Optional<ContainerSpec> container(Cursor job) {
+        return job.object("container").filter(given -> !given.node().isEmpty()).map(container -> {
+            var type = container.choice("type", ContainerSpec.Type.class, ContainerSpec.Type.DOCKER);
+            var image = container.text("image", VALUE_LENGTH_MAX).filter(name -> !name.isBlank());
+            if (image.isEmpty() && type == ContainerSpec.Type.DOCKER) {
+                job.invalid("A container needs an image. Specify the image name, or type MESOS for a process.");
+            }
+            return new ContainerSpec(
+                    type,
+                    image.orElse(""),
+                    container.bool("forcePullImage", false),
+                    false,
+                    ContainerReader.parameters(container),
+                    ContainerReader.volumes(container));
+        });
+    }
+
+    @Override
+    protected NetworkSpec network(Cursor job) {
+        return job.object("container").map(CronSpecReader::containerNetwork).orElse(NetworkSpec.HOST);
+    }
+
+    private static NetworkSpec containerNetwork(Cursor container) {
+        rejectPorts(container);
+        var mode = container.choice("network", NetworkMode.class, NetworkMode.HOST);
+        var name = container.text("networkName", "", NAME_LENGTH_MAX);
+        var named = new ArrayList<NamedNetwork>();
+        container.objects("networkInfos", SpecLimits.NETWORKS_MAX).forEach(info -> named.add(networkInfo(info)));
+        boolean needsName = mode == NetworkMode.USER && named.isEmpty();
+        if (needsName
+                || (!name.isEmpty()
+                        && named.stream().noneMatch(info -> info.name().equals(name)))) {
+            named.addFirst(ContainerReader.namedNetwork(container, "networkName", Map.of()));
+        }
+        if (named.size() > SpecLimits.NETWORKS_MAX) {
+            container.invalidAt("networkName", "Too many networks (limit %d).", SpecLimits.NETWORKS_MAX);
+        }
+        if (!named.isEmpty()) {
+            return NetworkSpec.of(named);
+        }
+        return mode == NetworkMode.HOST ? NetworkSpec.HOST : NetworkSpec.BRIDGE;
+    }
+
+    private static NamedNetwork networkInfo(Cursor info) {
+        rejectPorts(info);
+        var labels = new HashMap<String, String>();
+        for (var label : info.objects("labels", SpecLimits.NETWORK_LABELS_MAX)) {
+            labels.put(label.requiredText("key", NAME_LENGTH_MAX), label.text("value", "", VALUE_LENGTH_MAX));
+        }
+        return ContainerReader.namedNetwork(info, "name", labels);
+    }
+
+    private static void rejectPorts(Cursor parent) {
+        if (!parent.get("portMappings").isEmpty()) {
+            parent.invalidAt("portMappings", "Must be empty, because jobs have no host ports.");
+        }
+    }
+}

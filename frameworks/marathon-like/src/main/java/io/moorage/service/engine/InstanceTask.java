@@ -1,0 +1,130 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.DiscoveryInfo;
+import io.moorage.api.HealthCheck;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.service.model.HealthCheckDefinition;
+import io.moorage.service.model.HealthCheckDefinition.Protocol;
+import io.moorage.service.model.Networking;
+import io.moorage.workload.Entropy;
+import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.spec.TaskBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The parts of a task that only services have: its ID, name, ports, health check and discovery information. */
+final class InstanceTask {
+    private static final int SCHEDULER_CHECK_DELAY_SECONDS_MAX = 5;
+
+    private InstanceTask() {}
+
+    static TaskId newId(App app, Entropy entropy) {
+        return new TaskId("%s.instance-%s._app.1".formatted(app.id().taskPrefix(), entropy.uuid()));
+    }
+
+    static TaskInfo build(App app, TaskId taskId, AgentOffer offer, List<Integer> hostPorts) {
+        var definition = app.definition();
+        var ports = definition.networking().reachable(hostPorts);
+        var task = new TaskBuilder(definition.spec(), TaskEnvironment.of(app, taskId.value(), offer.host(), ports))
+                .ports(
+                        PortAssignment.ranges(PortAssignment.published(hostPorts)),
+                        mappings(definition.networking(), hostPorts));
+        return task.build(taskId, name(app), offer.agentId()).toBuilder()
+                .healthChecks(definition.healthChecks().stream()
+                        .map(check -> healthCheck(check, ports, task))
+                        .toList())
+                .killGracePeriod(definition.lifecycle().killGracePeriodSeconds().map(Duration::ofSeconds))
+                .labels(definition.labels())
+                .discovery(discovery(app, ports))
+                .build();
+    }
+
+    private static List<ContainerInfo.PortMapping> mappings(Networking networking, List<Integer> hostPorts) {
+        var mappings = new ArrayList<ContainerInfo.PortMapping>();
+        for (int i = 0; i < hostPorts.size(); i++) {
+            var port = networking.ports().get(i);
+            int hostPort = hostPorts.get(i);
+            if (hostPort != Networking.UNPUBLISHED) {
+                for (var protocol : port.protocol().split(",", -1)) {
+                    mappings.add(new ContainerInfo.PortMapping(hostPort, port.inside(hostPort), protocol));
+                }
+            }
+        }
+        return mappings;
+    }
+
+    /** Named ports are looked up by their names; others are found by the task's resources. */
+    private static Optional<DiscoveryInfo> discovery(App app, List<Integer> hostPorts) {
+        var ports = app.definition().networking().ports();
+        if (ports.stream().allMatch(port -> port.name().isEmpty())) {
+            return Optional.empty();
+        }
+        var found = new ArrayList<DiscoveryInfo.Port>();
+        for (int i = 0; i < hostPorts.size(); i++) {
+            var port = ports.get(i);
+            for (var protocol : port.protocol().split(",", -1)) {
+                found.add(new DiscoveryInfo.Port(
+                        hostPorts.get(i), port.name(), Optional.of(protocol), Optional.empty(), port.labels()));
+            }
+        }
+        return Optional.of(new DiscoveryInfo(
+                DiscoveryInfo.Visibility.FRAMEWORK,
+                Optional.of(name(app)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                found,
+                Collections.emptySortedMap()));
+    }
+
+    /** The path from its end, as DNS names of tasks are made of it. */
+    private static String name(App app) {
+        var segments =
+                new ArrayList<>(Arrays.asList(app.id().value().substring(1).split("/", -1)));
+        Collections.reverse(segments);
+        return String.join(".", segments);
+    }
+
+    private static HealthCheck healthCheck(HealthCheckDefinition check, List<Integer> hostPorts, TaskBuilder task) {
+        boolean scheduler = check.protocol().countedByScheduler();
+        int delay =
+                scheduler ? Math.min(check.intervalSeconds(), SCHEDULER_CHECK_DELAY_SECONDS_MAX) : check.delaySeconds();
+        return new HealthCheck(
+                probe(check, hostPorts, task),
+                Duration.ofSeconds(delay),
+                Duration.ofSeconds(check.intervalSeconds()),
+                Duration.ofSeconds(check.timeoutSeconds()),
+                Duration.ofSeconds(check.gracePeriodSeconds()),
+                failuresMax(check, scheduler));
+    }
+
+    /** Marathon's own checks killed after one failure more than was said, and never at 0; those of the agent at the first at 0. */
+    private static int failuresMax(HealthCheckDefinition check, boolean scheduler) {
+        int said = check.maxConsecutiveFailures();
+        if (scheduler) {
+            return said == 0 ? 0 : said + 1;
+        }
+        return Math.max(1, said);
+    }
+
+    private static HealthCheck.Probe probe(HealthCheckDefinition check, List<Integer> hostPorts, TaskBuilder task) {
+        if (check.protocol() == Protocol.COMMAND) {
+            return new HealthCheck.Command(task.checkCommand(check.command()));
+        }
+        int port = port(check, hostPorts);
+        return check.protocol().http()
+                ? new HealthCheck.Http(check.protocol().tls() ? "https" : "http", port, check.path())
+                : new HealthCheck.Tcp(port);
+    }
+
+    private static int port(HealthCheckDefinition check, List<Integer> hostPorts) {
+        Optional<Integer> fixed = check.port();
+        return fixed.isPresent() ? fixed.get() : hostPorts.get(check.portIndex().orElse(0));
+    }
+}
