@@ -113,14 +113,20 @@ export interface Explanation {
   lastExits: { taskId: string; agentId: string; host: string; state: string; message: string; at: string; sentence: string }[];
 }
 
-export interface App {
+/** The resource fields of an app, cron job or batch job. */
+export interface Requested {
+  cpus: number;
+  mem: number;
+  disk: number;
+  gpus?: number;
+  resources?: Record<string, number>;
+}
+
+export interface App extends Requested {
   id: string;
   cmd?: string | null;
   args?: string[] | null;
   instances: number;
-  cpus: number;
-  mem: number;
-  disk: number;
   env?: Record<string, unknown>;
   labels?: Record<string, string>;
   version: string;
@@ -163,7 +169,7 @@ export interface JobLine {
 }
 
 /** A cron job with Chronos' fields, as far as the page reads them, and what is known beyond them. */
-export interface Job {
+export interface Job extends Requested {
   name: string;
   command: string;
   schedule?: string;
@@ -172,9 +178,6 @@ export interface Job {
   disabled: boolean;
   description: string;
   retries: number;
-  cpus: number;
-  mem: number;
-  disk: number;
   'moorage.explain': {
     frameworkId?: string;
     sentences: string[];
@@ -203,7 +206,7 @@ export interface Batch {
 export interface WholeBatch extends Batch {
   frameworkId?: string;
   why: string[];
-  definition: Record<string, unknown>;
+  definition: Requested & Record<string, unknown>;
 }
 
 /** What became of one task of a batch. */
@@ -241,10 +244,11 @@ export interface FileEntry {
 }
 
 /** What one task asks for; mem and disk in MiB. */
-export interface Wants {
-  cpus: number;
-  mem: number;
-  disk: number;
+export type Wants = Record<string, number>;
+
+function wantsQuery(wants: Wants): string {
+  const key = (name: string) => (['cpus', 'mem', 'disk', 'gpus'].includes(name) ? name : `resource.${name}`);
+  return new URLSearchParams(Object.entries(wants).map(([name, amount]) => [key(name), String(amount)])).toString();
 }
 
 /** What waits under one id in one plugin, and which of its deciders said no. */
@@ -356,7 +360,7 @@ export const explainActions = {
     call<OfferExplanation>(
       'GET',
       `/moorage/v1/explain/frameworks/${encodeURIComponent(frameworkId)}` +
-        (wants ? `?cpus=${wants.cpus}&mem=${wants.mem}&disk=${wants.disk}` : ''),
+        (wants ? `?${wantsQuery(wants)}` : ''),
     ),
 };
 

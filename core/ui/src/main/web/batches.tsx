@@ -5,6 +5,7 @@ import { type Batch, type Result, type WholeBatch, batchActions, batchPath } fro
 import { Explain } from './explain';
 import { useAnswer } from './live';
 import { Badge, type Deed, Moment, Outcome, Table, type Tone, confirm, useDeed, useNow } from './pieces';
+import { allResources } from './requests';
 import { Sandbox } from './sandbox';
 
 /** What the page draws at most of tasks. */
@@ -155,6 +156,7 @@ export function BatchPage({ id }: { id: string }) {
       <h2>Tasks</h2>
       <Results batch={batch} />
       <h2>Definition</h2>
+      <p>Per task: {allResources(batch.definition)}</p>
       <pre class="card" data-testid="definition">
         {JSON.stringify(batch.definition, null, 2)}
       </pre>

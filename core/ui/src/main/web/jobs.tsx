@@ -1,10 +1,11 @@
 /** The jobs of the cron framework: when each runs next, how its runs ended, and what can be done about it. */
 import { useState } from 'preact/hooks';
-import { lasting, moment, print, until } from './amounts';
+import { lasting, moment, until } from './amounts';
 import { type HistoryEntry, type Job, type JobLine, jobActions, jobPath } from './api';
 import { Explain } from './explain';
 import { useAnswer } from './live';
 import { Badge, type Deed, Moment, Outcome, Table, type Tone, confirm, useDeed, useNow } from './pieces';
+import { allResources } from './requests';
 import { Sandbox } from './sandbox';
 
 /** What the page draws at most. */
@@ -294,7 +295,7 @@ function Definition({ job }: { job: Job }) {
       )}
       <dt>Per run</dt>
       <dd>
-        {print('cpus', job.cpus)} cpus, {print('mem', job.mem)} memory, {print('disk', job.disk)} disk, {job.retries === 0 ? '1 attempt' : `up to ${job.retries + 1} attempts`}
+        {allResources(job)}, {job.retries === 0 ? '1 attempt' : `up to ${job.retries + 1} attempts`}
       </dd>
     </dl>
   );

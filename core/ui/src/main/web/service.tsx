@@ -1,10 +1,11 @@
 /** One service: what it wants, what runs, how the last ones ended, and what can be done about it. */
 import { useEffect, useState } from 'preact/hooks';
-import { print, since, taskName } from './amounts';
+import { since, taskName } from './amounts';
 import { type App, type AppTask, actions } from './api';
 import { Explain } from './explain';
 import { type View, focus } from './live';
 import { Badge, type Deed, Outcome, Table, confirm, taskTone, taskWord, useDeed, useNow } from './pieces';
+import { allResources } from './requests';
 import { Address, Why, health, serviceState } from './services';
 import { Sandbox } from './sandbox';
 
@@ -195,9 +196,7 @@ function Definition({ app }: { app: App }) {
         <code>{app.cmd ?? (app.args ?? []).join(' ')}</code>
       </dd>
       <dt>Per instance</dt>
-      <dd>
-        {print('cpus', app.cpus)} cpus, {print('mem', app.mem)} memory, {print('disk', app.disk)} disk
-      </dd>
+      <dd>{allResources(app)}</dd>
       <dt>Environment</dt>
       <dd>
         <ul class="plain">{pairs(app.env)}</ul>

@@ -4,6 +4,7 @@ import { print, until } from './amounts';
 import { type App, type AppTask, type Explanation, actions } from './api';
 import type { View } from './live';
 import { Badge, Outcome, type Tone, Table, useDeed, useNow } from './pieces';
+import { otherResources } from './requests';
 
 /** One word for how a service is. */
 export function serviceState(app: App, explanation: Explanation | undefined): { word: string; tone: Tone } {
@@ -80,6 +81,7 @@ export function ServicesPage({ view }: { view: View }) {
             <td class="number">{health(app)}</td>
             <td class="number">
               {print('cpus', app.cpus)} cpus, {print('mem', app.mem)}
+              {otherResources(app)}
             </td>
             <td>
               <Address task={app.tasks?.find((task) => addressOf(task))} />

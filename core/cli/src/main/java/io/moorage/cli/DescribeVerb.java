@@ -12,6 +12,7 @@ import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +44,13 @@ final class DescribeVerb extends AskingVerb {
             case Lookup.Target.AJob found -> {
                 answer(found.job().json());
                 found.job().lines().forEach(this::say);
+                say("Resources per run: " + TaskResources.of(found.job().json()).summary());
             }
             case Lookup.Target.ABatch found -> {
                 answer(found.job().json());
                 found.job().lines().forEach(this::say);
+                var definition = found.job().json().path("definition");
+                say("Resources per task: " + TaskResources.of(definition).summary());
             }
             case Lookup.Target.AnotherTask found -> task(master, found.task());
         }
@@ -75,8 +79,8 @@ final class DescribeVerb extends AskingVerb {
                         app.instances(),
                         app.checked() ? ", %d healthy".formatted(app.healthy()) : ""));
         say("  command     " + command(app));
-        say("  resources   %s cpus, %s per instance"
-                .formatted(Words.number(app.cpus()), Words.mebibytes(app.memMib())));
+        say("  resources   %s per instance"
+                .formatted(TaskResources.of(app.json()).summary()));
         say("  changed     %s; instances replaced %s"
                 .formatted(Words.relative(app.version(), now()), Words.relative(app.configVersion(), now())));
         app.explanation().sentences().stream().skip(1).forEach(sentence -> say("  reason      " + sentence));

@@ -131,6 +131,23 @@ class RunEndToEndTest {
                 .contains("is running: 1 of 1");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "id: needs-a, cmd: x|needs-a",
+                "name: needs-b, command: x, schedule: R1//PT1H|needs-b",
+                "id: needs-c, tasks: [x]|needs-c"
+            })
+    void shouldNameAResourceThatNoAgentHas(String fields, String id) throws Exception {
+        run("{%s, cpus: 0.1, gpus: 1, resources: {fpga: 2}}".formatted(fields), "--detach");
+
+        up.await(
+                "the explanation",
+                () -> up.terminal().run("explain", id).output().contains("offers 0 fpga, but the task needs 2"));
+        assertThat(up.terminal().run("describe", id).output()).contains("1 gpus, 2 fpga");
+    }
+
     private Answer get(String path) {
         return up.terminal().master().get(path);
     }

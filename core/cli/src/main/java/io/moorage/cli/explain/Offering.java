@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.text.TaskResources;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,7 +12,6 @@ import java.util.stream.Stream;
 /** Asks the master why a framework or a role is not offered more. */
 public record Offering(MasterClient master) {
     private static final String ROOT = "/moorage/v1/explain";
-    private static final List<String> AMOUNTS = List.of("cpus", "mem", "disk", "gpus");
 
     /** Frameworks of that id or name. */
     public List<String> frameworks(String idOrName) {
@@ -75,14 +75,14 @@ public record Offering(MasterClient master) {
     private static String query(Optional<String> agent, JsonNode wanted) {
         var query = new StringBuilder();
         agent.ifPresent(id -> query.append("&agent=").append(MasterClient.query(id)));
-        for (var amount : AMOUNTS) {
-            if (wanted.path(amount).asDouble() > 0) {
-                query.append('&')
-                        .append(amount)
+        wanted.forEachEntry((name, amount) -> {
+            if (amount.asDouble() > 0) {
+                query.append(TaskResources.BUILT_IN.contains(name) ? "&" : "&resource.")
+                        .append(MasterClient.query(name))
                         .append('=')
-                        .append(wanted.path(amount).asDouble());
+                        .append(amount.asDouble());
             }
-        }
+        });
         return query.isEmpty() ? "" : "?" + query.substring(1);
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.cli.explain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,10 +68,11 @@ public record WaitingWork(String plugin, JsonNode json) {
     }
 
     private String wantsText() {
-        return "%s cpus, %s, %s of disk"
+        return "%s cpus, %s, %s of disk%s"
                 .formatted(
                         Words.number(wants().path("cpus").asDouble()),
                         Words.mebibytes(wants().path("mem").asDouble()),
-                        Words.mebibytes(wants().path("disk").asDouble()));
+                        Words.mebibytes(wants().path("disk").asDouble()),
+                        TaskResources.ofAmounts(wants()).others());
     }
 }

@@ -7,18 +7,18 @@ import io.moorage.api.Value.Scalar;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import io.moorage.codec.ResourceJsonReader;
 import io.moorage.workload.offer.RoleClaim;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The agents as {@code /moorage/v1/state} shows them, and what would fit on them. */
 public record Cluster(List<Agent> agents) {
-    private static final List<String> SCALARS = List.of("cpus", "mem", "disk", "gpus");
 
     /**
      * What an agent has and what is in use.
@@ -28,19 +28,15 @@ public record Cluster(List<Agent> agents) {
     public record Agent(String host, JsonNode total, JsonNode used, Resources special) {
         /** Whether it was here since the master leads; until then nobody knows what it has. */
         boolean known() {
-            return SCALARS.stream().anyMatch(resource -> amount(total, resource) > 0);
+            return TaskResources.BUILT_IN.stream().anyMatch(resource -> amount(total, resource) > 0);
         }
 
         /** What of it an app or a job could ever be given. */
         double total(String resource, JsonNode app) {
-            return usable(plain().plus(special), app).flattened().units(resource);
-        }
-
-        private Resources plain() {
-            var amounts = new TreeMap<String, Scalar>();
-            SCALARS.forEach(name -> amounts.put(
-                    name, Scalar.of(amount(total, name) - special.flattened().units(name))));
-            return Resources.of(amounts);
+            var plain = Scalar.of(amount(total, resource) - special.flattened().units(resource));
+            return usable(Resources.of(Map.of(resource, plain)).plus(special), app)
+                    .flattened()
+                    .units(resource);
         }
 
         double free(String resource, JsonNode app) {
@@ -104,14 +100,15 @@ public record Cluster(List<Agent> agents) {
         if (agents.isEmpty()) {
             return Optional.of("No agents are registered.");
         }
+        var wanted = TaskResources.of(app).amounts();
         var reasons = new ArrayList<String>();
         for (Agent agent : agents) {
-            Optional<String> reason = SCALARS.stream()
-                    .filter(resource -> app.path(resource).asDouble(0) > amount.of(agent, resource) + 1e-9)
+            Optional<String> reason = wanted.keySet().stream()
+                    .filter(resource -> wanted.getOrDefault(resource, 0.0) > amount.of(agent, resource) + 1e-9)
                     .findFirst()
                     .map(resource -> "one instance needs %s, agent %s %s %s"
                             .formatted(
-                                    words(resource, app.path(resource).asDouble()),
+                                    words(resource, wanted.getOrDefault(resource, 0.0)),
                                     agent.host(),
                                     has,
                                     words(resource, amount.of(agent, resource))));

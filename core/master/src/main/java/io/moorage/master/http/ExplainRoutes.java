@@ -18,10 +18,11 @@ import java.util.TreeMap;
 
 /**
  * Why a framework or a role is not offered what it waits for. With {@code agent} one agent is asked about, with {@code role} one role of the
- * framework; amounts as {@code cpus}, {@code mem}, {@code disk} and {@code gpus} are what one task asks for.
+ * framework; amounts as {@code cpus}, {@code mem}, {@code disk}, {@code gpus} and {@code resource.NAME} are what one task asks for.
  */
 final class ExplainRoutes {
     private static final List<String> AMOUNTS = List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS);
+    private static final String CUSTOM = "resource.";
 
     private final PendingTickets tickets;
 
@@ -54,6 +55,12 @@ final class ExplainRoutes {
         var wanted = new TreeMap<String, Scalar>();
         for (var name : AMOUNTS) {
             parameter(context, name).map(text -> amount(name, text)).ifPresent(amount -> wanted.put(name, amount));
+        }
+        for (var parameter : context.queryParams()) {
+            var key = parameter.getKey();
+            if (key.startsWith(CUSTOM)) {
+                wanted.put(key.substring(CUSTOM.length()), amount(key, parameter.getValue()));
+            }
         }
         return Resources.of(wanted);
     }
