@@ -1,7 +1,10 @@
 package io.moorage.testkit.cluster;
 
 import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.settings.Settings;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -42,8 +45,21 @@ final class ClusterExtension
                         "No scheduler is configured. Add @SchedulerTest(YourFactory.class) to class %s."
                                 .formatted(context.getRequiredTestClass().getSimpleName())));
         SchedulerFactory factory = ReflectionSupport.newInstance(scheduler.value());
+        Settings.apply(List.of(factory), settings(scheduler));
         Long seed = context.getStore(OURS).get(SEED, Long.class);
         return SimulatedCluster.hosting(factory, seed == null ? Long.getLong(SEED, 1) : seed);
+    }
+
+    private static Map<String, String> settings(SchedulerTest scheduler) {
+        var settings = new HashMap<String, String>();
+        for (var pair : scheduler.settings()) {
+            var parts = pair.split("=", 2);
+            if (parts.length < 2) {
+                throw new ExtensionConfigurationException("Setting '%s' must have the form KEY=VALUE.".formatted(pair));
+            }
+            settings.put(parts[0], parts[1]);
+        }
+        return settings;
     }
 
     @Override

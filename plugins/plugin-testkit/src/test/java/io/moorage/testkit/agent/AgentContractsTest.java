@@ -1,0 +1,157 @@
+package io.moorage.testkit.agent;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
+import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Preparation;
+import io.moorage.api.resource.HostFacts;
+import io.moorage.api.resource.ResourceType;
+import io.moorage.api.resource.ResourceUnit;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The contracts accept correct extensions and name the rule that a faulty one breaks. */
+class AgentContractsTest {
+    @TempDir
+    private Path directory;
+
+    /** A correct isolator and resource type. */
+    public static class Correct implements Isolator, ResourceType {
+        private final Set<ContainerId> known = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public String name() {
+            return "seats";
+        }
+
+        @Override
+        public List<ResourceUnit> units(HostFacts host) {
+            return List.of(ResourceUnit.healthy("a"), ResourceUnit.healthy("b"));
+        }
+
+        @Override
+        public void recover(List<ContainerConfig> running) {
+            running.forEach(config -> known.add(config.containerId()));
+        }
+
+        @Override
+        public Preparation prepare(Launch launch) {
+            known.add(launch.config().containerId());
+            return launch.unchanged();
+        }
+
+        @Override
+        public Map<String, Number> usage(ContainerId id) {
+            return known.contains(id) ? Map.of("seats", 1) : Map.of();
+        }
+
+        @Override
+        public void cleanup(ContainerId id) {
+            known.remove(id);
+        }
+    }
+
+    @Nested
+    class CorrectIsolator extends IsolatorContract {
+        @Override
+        protected Isolator create() {
+            return new Correct();
+        }
+    }
+
+    @Nested
+    class CorrectResourceType extends ResourceTypeContract {
+        @Override
+        protected ResourceType create() {
+            return new Correct();
+        }
+    }
+
+    private IsolatorContract isolator(Supplier<Isolator> faulty) {
+        IsolatorContract contract = new IsolatorContract() {
+            @Override
+            protected Isolator create() {
+                return faulty.get();
+            }
+        };
+        contract.useDirectory(directory);
+        return contract;
+    }
+
+    private ResourceTypeContract type(Supplier<ResourceType> faulty) {
+        ResourceTypeContract contract = new ResourceTypeContract() {
+            @Override
+            protected ResourceType create() {
+                return faulty.get();
+            }
+        };
+        contract.useDirectory(directory);
+        return contract;
+    }
+
+    @Test
+    void shouldRejectAnExecPrefixInDocker() {
+        var contract = isolator(() -> new Correct() {
+            @Override
+            public Preparation prepare(Launch launch) {
+                return launch.unchanged().withExecPrefix(List.of("nice"));
+            }
+        });
+
+        assertThatThrownBy(contract::shouldTakeATaskThroughItsLifeCycleInEachRuntime)
+                .hasMessageContaining("exec prefix");
+        assertThatThrownBy(contract::shouldBeInstantiableByAnAgent).hasMessageContaining("must be public");
+    }
+
+    @Test
+    void shouldRejectMissingRecoveryAndCleanup() {
+        var contract = isolator(() -> new Correct() {
+            @Override
+            public void recover(List<ContainerConfig> running) {}
+
+            @Override
+            public void cleanup(ContainerId id) {}
+        });
+
+        assertThatThrownBy(contract::shouldRecoverRunningContainersAndReleaseTheOthers)
+                .hasMessageContaining("must resume");
+        assertThatThrownBy(contract::shouldTolerateRepeatedCalls).hasMessageContaining("must release");
+    }
+
+    @Test
+    void shouldRejectUnstableUnitsForeignChoicesAndLooserLimits() {
+        var contract = type(() -> new Correct() {
+            @Override
+            public List<ResourceUnit> units(HostFacts host) {
+                return List.of(ResourceUnit.healthy(UUID.randomUUID().toString()));
+            }
+
+            @Override
+            public List<String> choose(List<String> free, int count, ContainerConfig config) {
+                return List.of("taken");
+            }
+
+            @Override
+            public Preparation bind(Launch launch, List<String> units) {
+                return Preparation.Isolation.none(Limits.NONE);
+            }
+        });
+
+        assertThatThrownBy(contract::shouldDetectTheSameUnitsAfterARestart).hasMessageContaining("must be stable");
+        assertThatThrownBy(contract::shouldChooseTheRequestedNumberOfFreeUnits).hasMessageContaining("distinct units");
+        assertThatThrownBy(contract::shouldBindInEachRuntimeAndStillReportUnitsInUse)
+                .hasMessageContaining("tightened");
+    }
+}
