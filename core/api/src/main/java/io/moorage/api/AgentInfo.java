@@ -22,6 +22,7 @@ import java.util.TreeSet;
  * @param domain the agent's fault domain, if configured
  * @param capabilities the features that the agent supports; empty for an agent of the first release
  * @param runtimes the state of the agent's runtimes; one that is not listed is assumed to be available
+ * @param plugins the state of the agent's plugins
  */
 public record AgentInfo(
         String hostname,
@@ -36,8 +37,11 @@ public record AgentInfo(
         SortedSet<String> capabilities,
 
         @Compatible("An older master offers the agent for every runtime.")
-        List<RuntimeStatus> runtimes) {
+        List<RuntimeStatus> runtimes,
+
+        @Compatible("Only shown to operators.") List<AgentPluginStatus> plugins) {
     public AgentInfo {
+        plugins = plugins == null ? List.of() : List.copyOf(plugins);
         runtimes = runtimes == null ? List.of() : List.copyOf(runtimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // What was written before there were domains leaves it out, and a codec then gives null.
@@ -57,7 +61,7 @@ public record AgentInfo(
             String version,
             Optional<FaultDomain> domain,
             SortedSet<String> capabilities) {
-        this(hostname, ip, port, resources, attributes, version, domain, capabilities, List.of());
+        this(hostname, ip, port, resources, attributes, version, domain, capabilities, List.of(), List.of());
     }
 
     /** Creates an agent that advertises no capabilities. */
@@ -102,12 +106,18 @@ public record AgentInfo(
 
     /** Returns a copy with the given resources. */
     public AgentInfo with(Resources others) {
-        return new AgentInfo(hostname, ip, port, others, attributes, version, domain, capabilities, runtimes);
+        return new AgentInfo(hostname, ip, port, others, attributes, version, domain, capabilities, runtimes, plugins);
     }
 
     /** Returns a copy with the given runtimes. */
     public AgentInfo withRuntimes(List<RuntimeStatus> others) {
-        return new AgentInfo(hostname, ip, port, resources, attributes, version, domain, capabilities, others);
+        return new AgentInfo(hostname, ip, port, resources, attributes, version, domain, capabilities, others, plugins);
+    }
+
+    /** Returns a copy with the given plugins. */
+    public AgentInfo withPlugins(List<AgentPluginStatus> others) {
+        return new AgentInfo(
+                hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, others);
     }
 
     /** Returns the names of the runtimes that the agent reports as unavailable. */

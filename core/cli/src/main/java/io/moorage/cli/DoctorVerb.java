@@ -10,6 +10,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.HostVersion;
+import io.moorage.cli.plugin.PluginTables;
 import io.moorage.cli.text.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,11 +78,22 @@ final class DoctorVerb extends AskingVerb {
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
             String state = plugin.path("state").asText("").toLowerCase(Locale.ROOT);
-            String sentence = "'%s' is %s.".formatted(PluginVerb.name(plugin), state);
+            String sentence = "'%s' is %s.".formatted(PluginTables.name(plugin), state);
             if (List.of("running", "standby").contains(state)) {
                 good("plugin", sentence);
             } else {
                 bad("plugin", sentence + " " + plugin.path("reason").asText(""));
+            }
+        }
+        for (JsonNode plugin : plugins.path("agent_plugins")) {
+            if (List.of("FAILED", "UNHEALTHY").contains(plugin.path("state").asText())) {
+                bad(
+                        "plugin",
+                        "'%s' on %s: %s"
+                                .formatted(
+                                        PluginTables.name(plugin),
+                                        plugin.path("hostname").asText(),
+                                        plugin.path("reason").asText()));
             }
         }
     }

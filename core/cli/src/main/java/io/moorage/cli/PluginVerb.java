@@ -1,19 +1,22 @@
 package io.moorage.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.HostedPlugin;
-import io.moorage.cli.plugin.OperatorZips;
+import io.moorage.cli.plugin.PluginChanges;
+import io.moorage.cli.plugin.PluginProject;
+import io.moorage.cli.plugin.PluginTables;
 import io.moorage.cli.text.Table;
+import io.moorage.hosting.SettingChanges;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,39 +24,66 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "plugin",
-        description = "Manage the plugins of a running master.",
+        description = "Manage the plugins of masters and agents, or create one.",
         footer = {
             "",
-            "list                    list plugins with their version, state, location and failure reason",
-            "install FILE            copy a zip to DATA/plugins on the master's host and start it; replaces",
-            "                        a plugin with the same ID, whose tasks keep running",
-            "remove ID               stop a plugin, remove its framework, kill its tasks and delete its zip",
-            "restart ID              reload a plugin; its tasks keep running. Use --out-of-process or",
-            "                        --in-process to change where it runs",
-            "host FILE               run a plugin zip in this process, in the foreground, connected to a master"
+            "list                    list the plugins of the master and of each agent, with version and health",
+            "install FILE|NAME       install a zip, or a shipped plugin such as gpu, on this host's master or",
+            "                        agents; replaces a plugin with the same ID, and tasks keep running",
+            "remove ID               delete a plugin; for a scheduler, also remove its framework and kill its tasks",
+            "restart ID              reload a plugin; its tasks keep running. Use --set to change its settings,",
+            "                        and --out-of-process or --in-process to change where a scheduler runs",
+            "host FILE               run a plugin zip in this process, in the foreground, connected to a master",
+            "new KIND DIR            create a Maven project; KIND is scheduler, isolator or resource-type"
         })
 final class PluginVerb extends AskingVerb {
-    private static final String ROOT = "/moorage/v1/plugins";
-    private static final int SHORT = 8;
-
     enum Action {
-        list,
-        install,
-        remove,
-        restart,
-        host
+        LIST,
+        INSTALL,
+        REMOVE,
+        RESTART,
+        HOST,
+        NEW;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
-    private Action action = Action.list;
+    private Action action = Action.LIST;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|ID", description = "plugin zip or plugin ID")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE|ID|KIND",
+            description = "plugin zip, plugin ID or kind of plugin")
     private Optional<String> what = Optional.empty();
+
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "for new: the project directory, whose name becomes the plugin ID")
+    private Optional<Path> project = Optional.empty();
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "for install, restart and host: a plugin setting; may be repeated")
+    private Map<String, String> set = new TreeMap<>();
+
+    @Option(
+            names = "--unset",
+            paramLabel = "KEY",
+            description = "for install and restart: delete a stored setting; may be repeated")
+    private Set<String> unset = new TreeSet<>();
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "for install: the master's data directory (default: that of the most recent 'moor up')")
+            description = "data directory of the master or agent (default: that of the most recent 'moor up')")
     private Optional<Path> data = Optional.empty();
 
     @Option(
@@ -75,136 +105,88 @@ final class PluginVerb extends AskingVerb {
 
     @Override
     ExitCode run() throws InterruptedException {
-        return switch (action) {
-            case list -> list();
-            case install -> install(Path.of(what("install", "FILE")));
-            case remove -> remove(what("remove", "ID"));
-            case restart -> restart(what("restart", "ID"));
-            case host -> host(Path.of(what("host", "FILE")));
-        };
-    }
-
-    private String what(String verb, String label) {
-        return what.orElseThrow(() -> FailedException.usage(
-                "Invalid arguments for 'moor plugin %s'.".formatted(verb),
-                "Expected %s.".formatted(label.equals("FILE") ? "a zip file" : "a plugin ID"),
-                "moor plugin %s %s".formatted(verb, label)));
-    }
-
-    private ExitCode list() {
-        Answer answer =
-                master().get(ROOT).orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.");
-        answer(answer.json());
-        List<JsonNode> plugins = Json.elements(
-                answer.json().isArray() ? answer.json() : answer.json().path("plugins"));
-        if (plugins.isEmpty()) {
-            say("No plugins are installed. Install one with 'moor plugin install FILE'.");
-            return ExitCode.OK;
+        checkArguments();
+        boolean masterNamed = !sameMaster().isEmpty()
+                || surroundings().variable("MOOR_MASTER").isPresent();
+        var changes = new PluginChanges(surroundings(), this::master, data, masterNamed, this::say);
+        var settings = new SettingChanges(set, unset);
+        switch (action) {
+            case LIST -> list();
+            case INSTALL ->
+                answer(changes.install(what("a zip file or the name of a shipped plugin", "FILE"), settings));
+            case REMOVE -> answer(changes.remove(what("a plugin ID", "ID")));
+            case RESTART ->
+                answer(changes.restart(
+                        what("a plugin ID", "ID"),
+                        settings,
+                        outOfProcess || inProcess ? Optional.of(outOfProcess) : Optional.empty()));
+            case HOST ->
+                HostedPlugin.serve(
+                        surroundings(),
+                        Path.of(what("a zip file", "FILE")),
+                        master().address(),
+                        trusted,
+                        set,
+                        this::sayAndTell);
+            case NEW -> create();
         }
-        var table = new Table("PLUGIN", "VERSION", "STATE", "RUNS IN", "SHA-256", "FRAMEWORK", "ERRORS", "REASON");
-        for (JsonNode plugin : plugins) {
-            var sum = plugin.path("sha256").asText("");
-            table.row(
-                    name(plugin),
-                    plugin.path("version").asText(),
-                    plugin.path("state").asText().toLowerCase(Locale.ROOT),
-                    plugin.path("place").asText("master"),
-                    sum.substring(0, Math.min(SHORT, sum.length())),
-                    plugin.path("framework").asText(""),
-                    plugin.path("errors").asText("0"),
-                    plugin.path("reason").asText(""));
-        }
-        say((Object) table);
-        listStops(plugins);
         return ExitCode.OK;
     }
 
-    private void listStops(List<JsonNode> plugins) {
-        if (plugins.stream().allMatch(plugin -> plugin.path("stops").isEmpty())) {
-            return;
-        }
-        var table = new Table("STOPPED AT", "PLUGIN", "REASON");
-        for (JsonNode plugin : plugins) {
-            for (JsonNode stop : plugin.path("stops")) {
-                table.row(
-                        stop.path("at").asText(),
-                        name(plugin),
-                        stop.path("reason").asText());
-            }
-        }
-        say("");
-        say((Object) table);
-    }
-
-    /** A zip that cannot be read has no id, and is known by its file. */
-    static String name(JsonNode plugin) {
-        var id = plugin.path("id").asText();
-        return id.isEmpty()
-                ? String.valueOf(Path.of(plugin.path("source").asText()).getFileName())
-                : id;
-    }
-
-    private ExitCode install(Path file) {
-        MasterClient master = master();
-        var copied = OperatorZips.of(master.address(), data, surroundings()).copy(file);
-        var body = Json.object().put("file", copied.name()).put("sha256", copied.sha256());
-        Answer answer = master.post(ROOT, Optional.of(body));
-        if (!answer.ok() && !answer.unavailable()) {
-            copied.undo();
-        }
-        answer.orFail("Cannot install '%s'.".formatted(file), "Check the plugins with 'moor plugin list'.");
-        answer(answer.json());
-        var plugin = answer.json();
-        say("%s %s is running, SHA-256 %s."
-                .formatted(
-                        plugin.path("id").asText(),
-                        plugin.path("version").asText(),
-                        plugin.path("sha256").asText()));
-        say("Framework: '%s'. HTTP paths: %s."
-                .formatted(
-                        plugin.path("framework").asText(),
-                        plugin.path("paths").isEmpty()
-                                ? "none"
-                                : Json.elements(plugin.path("paths")).stream()
-                                        .map(JsonNode::asText)
-                                        .collect(Collectors.joining(", "))));
-        return ExitCode.OK;
-    }
-
-    private ExitCode remove(String id) {
-        Answer answer = master().delete(ROOT + MasterClient.path(id))
-                .orFail("Cannot remove plugin '%s'.".formatted(id), "Check the plugins with 'moor plugin list'.");
-        answer(answer.json());
-        say("Removed plugin '%s'.".formatted(id));
-        return ExitCode.OK;
-    }
-
-    private ExitCode restart(String id) {
-        var body = Json.object();
+    private void checkArguments() {
         if (outOfProcess && inProcess) {
-            throw FailedException.usage(
-                    "Invalid arguments for 'moor plugin restart'.",
+            throw invalid(
                     "--out-of-process and --in-process are mutually exclusive.",
                     "Pass one of them, or neither to keep the current mode.");
         }
-        if (outOfProcess || inProcess) {
-            body.put("out_of_process", outOfProcess);
+        if (project.isPresent() && action != Action.NEW) {
+            throw invalid(
+                    "Unexpected argument '%s'.".formatted(project.get()),
+                    "Name one plugin at a time, and put --set before each setting.");
         }
-        Answer answer = master().post(ROOT + MasterClient.path(id) + "/restart", Optional.of(body))
-                .orFail("Cannot restart plugin '%s'.".formatted(id), "Check the plugins with 'moor plugin list'.");
-        answer(answer.json());
-        boolean outside = answer.json().path("out_of_process").asBoolean();
-        say("Restarted %s %s%s."
-                .formatted(
-                        id,
-                        answer.json().path("version").asText(),
-                        outside ? " in " + answer.json().path("place").asText() : ""));
-        return ExitCode.OK;
+        boolean stores = action == Action.INSTALL || action == Action.RESTART;
+        if (!stores && (!unset.isEmpty() || (!set.isEmpty() && action != Action.HOST))) {
+            throw invalid("This action does not change stored settings.", "moor plugin restart ID --set KEY=VALUE");
+        }
     }
 
-    private ExitCode host(Path file) throws InterruptedException {
-        HostedPlugin.serve(surroundings(), file, master().address(), trusted, this::sayAndTell);
-        return ExitCode.OK;
+    private String what(String expected, String label) {
+        return what.orElseThrow(
+                () -> invalid("Expected %s.".formatted(expected), "moor plugin %s %s".formatted(action, label)));
+    }
+
+    private FailedException invalid(String why, String remedy) {
+        return FailedException.usage("Invalid arguments for 'moor plugin %s'.".formatted(action), why, remedy);
+    }
+
+    private void list() {
+        var plugins = master().get(PluginChanges.ROUTE)
+                .orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.")
+                .json();
+        answer(plugins);
+        var tables = PluginTables.of(plugins);
+        if (tables.isEmpty()) {
+            say("No plugins are installed. Install one with 'moor plugin install FILE'.");
+        } else {
+            say((Object) tables.stream().map(Table::toString).collect(Collectors.joining("\n")));
+        }
+    }
+
+    private void create() {
+        var kind = what.filter(PluginProject.KINDS::contains);
+        if (kind.isEmpty() || project.isEmpty()) {
+            throw invalid(
+                    "Expected a kind of plugin and a directory.",
+                    "moor plugin new %s DIR".formatted(String.join("|", PluginProject.KINDS)));
+        }
+        var created = new PluginProject(kind.get(), project.get());
+        created.write();
+        answer(Json.object()
+                .put("id", created.id())
+                .put("directory", project.get().toAbsolutePath().toString()));
+        say("Created %s plugin '%s' in '%s'. Run these commands there:"
+                .formatted(kind.get(), created.id(), project.get()));
+        created.nextSteps().forEach(step -> say("  " + step));
     }
 
     private void sayAndTell(String line) {

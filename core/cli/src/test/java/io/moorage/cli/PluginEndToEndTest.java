@@ -76,7 +76,7 @@ class PluginEndToEndTest {
 
         // then
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.errors()).contains("The zip lists no extensions", "The previous version is still running.");
+        assertThat(refused.errors()).contains("The zip lists no extensions", "Nothing was changed.");
         assertThat(terminal.run("plugin", "list").output()).containsPattern("batch +2\\.0\\.0 +running");
 
         // when everything but the task is killed and started again

@@ -2,9 +2,14 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.scheduler.SchedulerFactory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +36,21 @@ class PluginVerbTest {
         Files.writeString(
                 data.resolve("ports.json"),
                 "{\"http\":%s}".formatted(master.address().split(":", -1)[1]));
-        zip = Files.writeString(home.resolve("mine.zip"), "bytes of a zip");
+        zip = zip("1", SchedulerFactory.class);
+    }
+
+    /** The command only inspects the types in the index, so the extension points themselves will do. */
+    private Path zip(String version, Class<?>... extensions) throws IOException {
+        var file = home.resolve("mine.zip");
+        try (var out = new ZipOutputStream(Files.newOutputStream(file))) {
+            out.putNextEntry(new ZipEntry("plugin.properties"));
+            out.write(("plugin.id=mine\nplugin.version=" + version).getBytes(StandardCharsets.UTF_8));
+            out.putNextEntry(new ZipEntry("classes/META-INF/extensions.idx"));
+            for (var extension : extensions) {
+                out.write((extension.getName() + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return file;
     }
 
     @AfterEach
@@ -63,13 +82,14 @@ class PluginVerbTest {
         // given
         master.answer("POST /moorage/v1/plugins", 200, RUNS);
         install();
-        Files.writeString(zip, "other bytes");
+        var first = Files.readAllBytes(zip);
+        zip("2", SchedulerFactory.class);
 
         // when
         install();
 
         // then
-        assertThat(data.resolve("plugins/mine.zip")).hasContent("bytes of a zip");
+        assertThat(data.resolve("plugins/mine.zip")).hasBinaryContent(first);
         try (var files = Files.list(data.resolve("plugins"))) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .hasSize(2)
@@ -115,6 +135,49 @@ class PluginVerbTest {
         assertThat(data.resolve("plugins")).doesNotExist();
         assertThat(terminal.run("plugin", "install", zip.toString()).errors())
                 .contains("That master was not started by the most recent 'moor up' on this host.");
+    }
+
+    @Test
+    void shouldInstallAZipWhereItsExtensionsBelong() throws IOException {
+        zip("1", Isolator.class);
+        assertThat(install().errors()).contains("It is an agent plugin", "no running agent");
+        assertThat(data.resolve("plugins")).doesNotExist();
+
+        master.answer("POST /moorage/v1/plugins", 200, RUNS);
+        zip("1", Isolator.class, SchedulerFactory.class);
+        assertThat(install().output()).contains("mine 1.0 is running", "on each agent's host too");
+
+        Files.writeString(zip, "text");
+        assertThat(install().errors()).contains("not a readable zip");
+    }
+
+    @Test
+    void shouldSendChangedSettings() {
+        master.answer("POST /moorage/v1/plugins/mine/restart", 200, RUNS);
+
+        terminal.run("plugin", "restart", "mine", "--set", "url=a=b,c", "--unset", "old");
+
+        assertThat(master.bodies().getFirst()).isEqualTo("{\"settings\":{\"old\":null,\"url\":\"a=b,c\"}}");
+        assertThat(terminal.run("plugin", "restart", "mine", "url=a").errors()).contains("put --set before");
+    }
+
+    @Test
+    void shouldCreateAProjectAndOverwriteNothing() {
+        var project = home.resolve("My fpga");
+
+        var created = terminal.run("plugin", "new", "resource-type", project.toString());
+
+        assertThat(created.output()).contains("moor plugin install target/my-fpga-1.0.zip");
+        assertThat(project.resolve("src/main/java/demo/MyFpgaResourceType.java"))
+                .content()
+                .contains("MY_FPGA_UNITS")
+                .doesNotContain("{{");
+        assertThat(terminal.run("plugin", "new", "isolator", project.toString()).errors())
+                .contains("already exists");
+        assertThat(terminal.run("plugin", "new", "isolator", home + "/3d").errors())
+                .contains("starting with a letter");
+        assertThat(terminal.run("plugin", "new", "hook", home + "/a").errors())
+                .contains("scheduler|isolator|resource-type");
     }
 
     @Test

@@ -41,6 +41,10 @@ public final class RegistrationCheck {
                     "Cannot register the agent: it may advertise at most %d runtimes with names of %d characters."
                             .formatted(Capabilities.COUNT_MAX, Capabilities.NAME_LENGTH_MAX));
         }
+        if (info.plugins().size() > Capabilities.COUNT_MAX) {
+            return Optional.of(
+                    "Cannot register the agent: it may report at most %d plugins.".formatted(Capabilities.COUNT_MAX));
+        }
         if (info.capabilities().size() > Capabilities.COUNT_MAX
                 || info.capabilities().stream().anyMatch(name -> name.length() > Capabilities.NAME_LENGTH_MAX)) {
             return Optional.of(

@@ -25,6 +25,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class ConfigFile implements IDefaultValueProvider {
     private static final String FLAG = "--config";
+    private static final String PLUGIN_PREFIX = "plugin.";
 
     private final Path file;
     private final Map<String, ConfigSetting> values;
@@ -54,6 +55,16 @@ public final class ConfigFile implements IDefaultValueProvider {
             }
         }
         return "";
+    }
+
+    /** Returns the {@code plugin.} lines of a command's config file, without that prefix. */
+    public static Map<String, String> pluginSettings(CommandSpec command) {
+        return command.defaultValueProvider() instanceof ConfigFile config
+                ? config.values.values().stream()
+                        .filter(setting -> setting.key().startsWith(PLUGIN_PREFIX))
+                        .collect(Collectors.toMap(
+                                setting -> setting.key().substring(PLUGIN_PREFIX.length()), ConfigSetting::value))
+                : Map.of();
     }
 
     private static Optional<Path> named(String... args) {
@@ -89,7 +100,8 @@ public final class ConfigFile implements IDefaultValueProvider {
                 .filter(name -> !name.equals(FLAG) && !name.equals("--help"))
                 .forEach(name -> known.add(key(name)));
         var unknown = values.values().stream()
-                .filter(setting -> !known.contains(key(setting.key())))
+                .filter(setting ->
+                        !known.contains(key(setting.key())) && !setting.key().startsWith(PLUGIN_PREFIX))
                 .toList();
         if (!unknown.isEmpty()) {
             throw FailedException.usage(

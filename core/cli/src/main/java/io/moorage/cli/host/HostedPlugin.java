@@ -20,7 +20,12 @@ public final class HostedPlugin {
 
     /** Returns when the master refuses it for good; SIGTERM and Ctrl-C end the process with exit code 0. */
     public static void serve(
-            Surroundings surroundings, Path zip, MasterAddress master, boolean trusted, Consumer<String> say)
+            Surroundings surroundings,
+            Path zip,
+            MasterAddress master,
+            boolean trusted,
+            Map<String, String> values,
+            Consumer<String> say)
             throws InterruptedException {
         var token = Credential.of(master, surroundings).orElse("");
         var settings = new PluginProcess.Settings(
@@ -30,7 +35,7 @@ public final class HostedPlugin {
                 trusted,
                 token,
                 master.secure() ? new Authorities(surroundings).known() : Set.of(),
-                Map.of());
+                values);
         try {
             var process =
                     PluginProcess.open(settings, say, () -> Runtime.getRuntime().halt(SupervisedProcess.STUCK));

@@ -5,6 +5,7 @@ import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.hosting.PluginFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -51,7 +52,7 @@ public record OperatorZips(Path folder) {
     /** That of the master at an address; its data must be on this host. */
     public static OperatorZips of(MasterAddress master, Optional<Path> data, Surroundings surroundings) {
         var folder = data.or(() -> CurrentMaster.read(surroundings).map(CurrentMaster::data))
-                .map(dir -> Files.exists(dir.resolve("ports.json")) ? dir : dir.resolve("master"))
+                .map(OperatorZips::masterData)
                 .filter(dir -> port(dir).equals(Optional.of(master.port())));
         return folder.map(dir -> new OperatorZips(dir.resolve("plugins")))
                 .orElseThrow(() -> FailedException.refused(
@@ -62,6 +63,22 @@ public record OperatorZips(Path folder) {
                                 .orElse("That master was not started by the most recent 'moor up' on this host."),
                         "Run this on the master's host and pass its data directory with --data DIR; zips are never "
                                 + "sent over the network."));
+    }
+
+    /** Returns whether a data directory belongs to a master, alone or as part of {@code moor up}. */
+    static boolean hasMaster(Path data) {
+        return port(masterData(data)).isPresent();
+    }
+
+    /** Returns whether a master in this data directory has an installed zip of the plugin. */
+    static boolean hasPlugin(Path data, String id) {
+        var zips = new PluginFolder(masterData(data).resolve("plugins"));
+        zips.look(false);
+        return zips.zips().stream().anyMatch(zip -> zip.id().value().equals(id));
+    }
+
+    private static Path masterData(Path data) {
+        return Files.exists(data.resolve("ports.json")) ? data : data.resolve("master");
     }
 
     private static Optional<Integer> port(Path dir) {

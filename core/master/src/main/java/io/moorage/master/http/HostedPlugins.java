@@ -72,7 +72,14 @@ final class HostedPlugins {
                         ? authority.manages(caller, Optional.empty())
                         : authority.mayUse(caller, new PluginId(plugin.id()), true))
                 .forEach(plugin -> list.add(json(plugin)));
-        Answers.json(context, 200, new JsonObject().put("plugins", list));
+        Answers.json(
+                context,
+                200,
+                new JsonObject()
+                        .put("plugins", list)
+                        .put(
+                                "agent_plugins",
+                                AgentPluginsJson.of(loop.published().state())));
     }
 
     static JsonObject json(PluginStatus plugin) {

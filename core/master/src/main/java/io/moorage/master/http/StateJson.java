@@ -113,6 +113,8 @@ final class StateJson {
                 out.writeString(capability);
             }
             out.writeEndArray();
+            out.writeFieldName("plugins");
+            out.writeRawValue(AgentPluginsJson.of(known).encode());
             out.writeFieldName("runtimes");
             out.writeRawValue(AgentRoutes.runtimes(known.info()).encode());
             writeResources("resources", known.info().resources());

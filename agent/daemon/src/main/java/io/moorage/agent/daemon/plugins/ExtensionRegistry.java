@@ -1,0 +1,27 @@
+package io.moorage.agent.daemon.plugins;
+
+import io.moorage.api.isolation.AgentExtension;
+import io.moorage.hosting.PluginRefusedException;
+import java.util.List;
+import java.util.Optional;
+
+/** The runtimes' set of active isolators and resource types. */
+public interface ExtensionRegistry extends AutoCloseable {
+    /** Activates a plugin's extensions in place of its previous ones, which stay if this throws. */
+    void put(String pluginId, List<AgentExtension> extensions) throws PluginRefusedException;
+
+    /** Closes a plugin's extensions and clears its failure. */
+    void remove(String pluginId);
+
+    /** Fails every launch until the plugin is put or removed. */
+    void fail(String pluginId, String reason);
+
+    /** Returns whether launches fail because of this plugin. Does not block. */
+    boolean failed(String pluginId);
+
+    /** Returns why a plugin has failed or is unhealthy. Does not block. */
+    Optional<String> problem(String pluginId);
+
+    @Override
+    void close();
+}
