@@ -141,6 +141,8 @@ compile() {
   say "moor: built in $((SECONDS - started)) s."
 }
 
+document_api() { JAVA_HOME=$java_home bash "$root/distribution/launcher/scripts/document-api.sh" "$app"; }
+
 # Builds the client jar of frameworks/$1 if its sources changed. Every client includes the Mesos driver.
 build_client() {
   local jar=$root/.build/clients/moorage-$1.jar

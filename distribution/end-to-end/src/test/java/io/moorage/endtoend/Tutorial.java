@@ -21,7 +21,9 @@ record Tutorial(List<Step> steps) {
     record Type(String commands, List<String> seen) implements Step {
         /** Then a reader types it again until it answers: what was started before may take its time. */
         boolean onlyAsks() {
-            return commands.lines().allMatch(line -> line.startsWith("curl -s ") || line.endsWith(" plugin list"));
+            return commands.lines()
+                    .allMatch(line -> line.startsWith("curl -s ")
+                            || line.matches("\\S+ (plugin list|ps|(logs|explain|describe) \\S+)"));
         }
     }
 

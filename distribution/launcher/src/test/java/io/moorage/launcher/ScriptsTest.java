@@ -33,6 +33,7 @@ class ScriptsTest {
                         "distribution/archive/link-runtime.sh",
                         "distribution/end-to-end/fresh-machine",
                         "distribution/images/build-image.sh",
+                        "distribution/launcher/scripts/document-api.sh",
                         "examples/build-web-image.sh")
                 .directory(root.toFile())
                 .redirectErrorStream(true);

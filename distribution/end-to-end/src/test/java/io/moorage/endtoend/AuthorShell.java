@@ -14,40 +14,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
- * Types docs/your-first-scheduler.md, from an empty home folder: an unpacked archive in {@code ~/moorage}, a Maven repository of its own, and
- * no network. The port of the text is the only thing that is not taken from it.
+ * A plugin author's shell, with an empty home directory, its own Maven repository and no network. Port 5050 in commands
+ * and expected output stands for a free port.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
-@Tag("full")
-@Tag("packaging")
-class YourFirstSchedulerTest {
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path LAUNCHER = ROOT.resolve("distribution/launcher/target");
+final class AuthorShell implements AutoCloseable {
+    static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    static final Path LAUNCHER = ROOT.resolve("distribution/launcher/target");
     private static final long WAIT_SECONDS_MAX = 240;
 
-    private Path home;
-    private String address;
+    private final Path home;
+    private final String address;
+    private final String project;
 
-    @BeforeEach
-    void prepare() throws IOException {
+    /** Commands run in the project directory, which is below the home directory, as soon as it exists. */
+    AuthorShell(String project) throws IOException {
+        this.project = project;
         assumeTrue(
                 Files.isDirectory(LAUNCHER.resolve("maven")),
                 "distribution/launcher is not packaged; './moor test' and 'mvn verify' do so.");
         home = Files.createTempDirectory("moor");
         address = "127.0.0.1:" + OneMachine.freePort();
-        var moorage = Files.createDirectories(home.resolve("moorage"));
-        Files.copy(ROOT.resolve("moor"), moorage.resolve("moor"));
-        for (var part : List.of("moor.jar", "lib", "plugins", "maven")) {
-            Files.createSymbolicLink(moorage.resolve(part), LAUNCHER.resolve(part));
-        }
+
         // What Maven would download comes from the repository of the build that runs this.
         Files.writeString(Files.createDirectories(home.resolve(".m2")).resolve("settings.xml"), """
                 <settings>
@@ -60,11 +49,38 @@ class YourFirstSchedulerTest {
                         Path.of(System.getProperty("moorage.localRepository")).toUri()));
     }
 
-    @AfterEach
-    void end() throws Exception {
-        if (home == null) {
-            return;
+    /** Makes {@code ~/moorage} look like an unpacked archive, without the time that packing one takes. */
+    void linkBuild() throws IOException {
+        var moorage = Files.createDirectories(home.resolve("moorage"));
+        Files.copy(ROOT.resolve("moor"), moorage.resolve("moor"));
+        for (var part : List.of("moor.jar", "lib", "plugins", "maven")) {
+            Files.createSymbolicLink(moorage.resolve(part), LAUNCHER.resolve(part));
         }
+    }
+
+    Path home() {
+        return home;
+    }
+
+    /** Runs commands that must succeed, and returns their output. */
+    String output(String commands) {
+        var run = type(commands);
+        assertThat(run.exitCode()).as("%s%n%s", commands, run.output()).isZero();
+        return run.output();
+    }
+
+    /** Repeats a read-only command until its output has these texts in this order. */
+    void await(String command, String... texts) {
+        var step = new Type(command, List.of(texts));
+        Patience.await(
+                Patience.USUAL,
+                step.toString(),
+                () -> typeAndSee(step),
+                () -> type(command).output());
+    }
+
+    @Override
+    public void close() throws IOException {
         if (Files.exists(home.resolve(".moor/current"))) {
             type("~/moorage/moor down --purge || true");
         }
@@ -74,27 +90,16 @@ class YourFirstSchedulerTest {
         }
     }
 
-    @Test
-    void shouldLeadFromAnEmptyFolderToARunningScheduler() throws Exception {
-        // given
-        var tutorial = Tutorial.read(Files.readString(ROOT.resolve("docs/your-first-scheduler.md")));
-        assertThat(tutorial.steps()).hasSizeGreaterThan(10);
-
-        // when, then
+    void follow(Tutorial tutorial) throws IOException {
         for (var step : tutorial.steps()) {
             switch (step) {
                 case WriteFile file -> {
-                    var path = home.resolve("hello").resolve(file.path());
+                    var path = home.resolve(project).resolve(file.path());
                     Files.createDirectories(path.getParent());
                     Files.writeString(path, file.content());
                 }
                 case Type type
-                when type.onlyAsks() ->
-                    Patience.await(
-                            Patience.USUAL,
-                            type.toString(),
-                            () -> typeAndSee(type),
-                            () -> type(type.commands()).output());
+                when type.onlyAsks() -> await(type.commands(), type.seen().toArray(String[]::new));
                 case Type type -> typeAndSee(type);
             }
         }
@@ -131,7 +136,7 @@ class YourFirstSchedulerTest {
     }
 
     private Run run(String commands) throws IOException, InterruptedException {
-        var folder = Files.isDirectory(home.resolve("hello")) ? home.resolve("hello") : home;
+        var folder = Files.isDirectory(home.resolve(project)) ? home.resolve(project) : home;
         var output = home.resolve("output");
         var builder = new ProcessBuilder("bash", "-euc", commands.replace("127.0.0.1:5050", address))
                 .directory(folder.toFile())
@@ -160,7 +165,7 @@ class YourFirstSchedulerTest {
                 // Java takes the home folder from the system's list of users, not from HOME. Offline, Maven reads files
                 // all the same.
                 "MAVEN_OPTS",
-                "-Duser.home=" + home + " -Daether.offline.protocols=file",
+                "-Duser.home=" + home + " -XX:TieredStopAtLevel=1 -Daether.offline.protocols=file",
                 "MOOR_NO_CACHE",
                 "1");
     }
