@@ -43,6 +43,7 @@ export interface Agent {
   offered?: Values;
   attributes?: Values;
   runtimes?: { name: string; available: boolean; warning: string }[];
+  plugins?: { id: string; version: string; sha256: string; provides: string; state: string; reason: string }[];
   tasks?: Task[];
   executors?: Executor[];
 }

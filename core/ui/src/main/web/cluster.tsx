@@ -4,7 +4,7 @@ import type { Agent, Framework, Grid, Master, Values } from './api';
 import { Explain } from './explain';
 import { useAnswer, type View } from './live';
 import { Badge, Table, useNow } from './pieces';
-import { PluginBadge, ailing } from './plugins';
+import { PluginBadge, agentPlugins, ailing } from './plugins';
 import { Why, serviceState } from './services';
 
 const RESOURCES = [
@@ -94,7 +94,7 @@ export function ClusterPage({ view }: { view: View }) {
   const tasks = agents.reduce((count, agent) => count + (agent.tasks?.length ?? 0), 0);
   const apps = view.apps ?? [];
   const uneasy = apps.filter((app) => ['waiting', 'unhealthy'].includes(serviceState(app, view.explanations.get(app.id)).word));
-  const plugins = (view.plugins ?? []).filter(ailing);
+  const plugins = [...(view.plugins ?? []), ...agentPlugins(view).map((plugin) => ({ ...plugin, source: plugin.key }))].filter(ailing);
   return (
     <>
       <h1>Cluster</h1>
@@ -123,7 +123,7 @@ export function ClusterPage({ view }: { view: View }) {
           <h2>Needs attention</h2>
           <ul class="plain">
             {plugins.map((plugin) => (
-              <li key={plugin.id || plugin.source} class="card">
+              <li key={plugin.id + plugin.source} class="card">
                 <a href="#/plugins">{plugin.id || plugin.source}</a> <PluginBadge plugin={plugin} />
                 {plugin.reason && <div class="why">{plugin.reason}</div>}
               </li>

@@ -3,12 +3,14 @@ package io.moorage.cli;
 import io.moorage.agent.daemon.SandboxLimits;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.api.FaultDomain;
+import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.host.AgentFlags;
 import io.moorage.cli.host.RuntimeChoice;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,7 +112,8 @@ final class AgentOptions {
             boolean insecureListen,
             Optional<FaultDomain> domain,
             Optional<Path> clusterSecret,
-            boolean authenticate) {
+            boolean authenticate,
+            Map<PluginId, Map<String, String>> pluginSettings) {
         return new AgentFlags(
                 http,
                 insecureListen,
@@ -125,7 +128,8 @@ final class AgentOptions {
                 retention(),
                 executors.timeouts(),
                 switchUser,
-                capCpus);
+                capCpus,
+                pluginSettings);
     }
 
     private SandboxRetention retention() {

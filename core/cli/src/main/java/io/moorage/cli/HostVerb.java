@@ -1,11 +1,14 @@
 package io.moorage.cli;
 
+import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A verb that is a master, an agent or both, until it is told to stop. */
@@ -25,6 +28,9 @@ abstract class HostVerb extends Verb {
     @Option(names = "--insecure-listen", description = "allow non-loopback addresses without authentication")
     private boolean insecureListen;
 
+    @Mixin
+    private PluginSettingsOption plugins = new PluginSettingsOption();
+
     HostVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -33,6 +39,10 @@ abstract class HostVerb extends Verb {
         return data.orElseGet(() -> surroundings().moorHome().resolve("data"))
                 .toAbsolutePath()
                 .normalize();
+    }
+
+    Map<PluginId, Map<String, String>> pluginSettings() {
+        return plugins.byPlugin();
     }
 
     boolean insecureListen() {

@@ -15,6 +15,7 @@ import io.moorage.master.http.HttpConfig.Shown;
 import io.moorage.master.plugins.ChosenAllocator;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -139,7 +140,8 @@ final class MasterOptions {
         }
     }
 
-    MasterFlags flags(boolean insecureListen, Optional<FaultDomain> domain) {
+    MasterFlags flags(
+            boolean insecureListen, Optional<FaultDomain> domain, Map<PluginId, Map<String, String>> pluginSettings) {
         var address = MasterAddress.parse(http, "--http");
         var asking = identity.config();
         try {
@@ -152,6 +154,7 @@ final class MasterOptions {
                             Shown.NOTHING,
                             tls.config(asking.secret().isPresent())),
                     trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
+                    pluginSettings,
                     HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
                     HostVerb.seconds("--offer-timeout", offerTimeout),
                     new AllocationConfig(

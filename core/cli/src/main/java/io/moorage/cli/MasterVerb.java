@@ -138,7 +138,8 @@ final class MasterVerb extends HostVerb {
     ExitCode run() throws InterruptedException {
         var first = firstWeights();
         var places = places();
-        var flags = options.flags(insecureListen(), domain.domain()).shownAs(new Shown(hostname, cluster));
+        var flags = options.flags(insecureListen(), domain.domain(), pluginSettings())
+                .shownAs(new Shown(hostname, cluster));
         var master = RunningMaster.start(
                 surroundings(),
                 data(),

@@ -71,7 +71,7 @@ final class UpVerb extends HostVerb {
     }
 
     private ExitCode inForeground(long startedAt) throws InterruptedException {
-        var ofMaster = master.flags(insecureListen(), domain.domain());
+        var ofMaster = master.flags(insecureListen(), domain.domain(), pluginSettings());
         var flags = new UpFlags(
                 ofMaster,
                 data(),
@@ -81,7 +81,8 @@ final class UpVerb extends HostVerb {
                         insecureListen(),
                         domain.domain(),
                         ofMaster.identity().secret(),
-                        ofMaster.identity().readonly() || ofMaster.identity().readwrite()));
+                        ofMaster.identity().readonly() || ofMaster.identity().readwrite(),
+                        pluginSettings()));
         Up up = Up.start(surroundings(), flags);
         answerLine(up.json());
         sayReady(up.address().url(), up.recovered(), up.warnings(), startedAt);

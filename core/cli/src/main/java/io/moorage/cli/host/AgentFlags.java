@@ -3,8 +3,10 @@ package io.moorage.cli.host;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
+import io.moorage.api.PluginId;
 import io.moorage.cli.client.MasterAddress;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,7 +33,8 @@ public record AgentFlags(
         SandboxRetention retention,
         ExecutorTimeouts executors,
         boolean switchUser,
-        boolean capCpus) {
+        boolean capCpus,
+        Map<PluginId, Map<String, String>> pluginSettings) {
     /** The flags of one of several agents on this host; each has a name of its own, and only one can have a port that was named. */
     AgentFlags named(int number, int agents) {
         if (agents == 1) {
@@ -52,6 +55,7 @@ public record AgentFlags(
                 retention,
                 executors,
                 switchUser,
-                capCpus);
+                capCpus,
+                pluginSettings);
     }
 }

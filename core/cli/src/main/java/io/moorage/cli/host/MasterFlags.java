@@ -8,6 +8,7 @@ import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.ChosenAllocator;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,6 +29,7 @@ import java.util.Set;
 public record MasterFlags(
         HttpConfig http,
         Set<PluginId> trusted,
+        Map<PluginId, Map<String, String>> pluginSettings,
         Duration unreachableAgentAge,
         Duration offerTimeout,
         AllocationConfig allocation,
@@ -68,6 +70,7 @@ public record MasterFlags(
         return new MasterFlags(
                 otherHttp,
                 trusted,
+                pluginSettings,
                 unreachableAgentAge,
                 offerTimeout,
                 allocation,

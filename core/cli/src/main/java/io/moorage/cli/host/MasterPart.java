@@ -10,13 +10,10 @@ import io.moorage.trust.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** A master in this process, with the plugins that this moor brings along. */
 final class MasterPart {
-    private static final String PLUGINS_VARIABLE = "MOOR_PLUGINS";
 
     private MasterPart() {}
 
@@ -34,7 +31,11 @@ final class MasterPart {
                     .withLimits(limits)
                     .withAllocator(flags.allocator())
                     .asking(flags.identity())
-                    .withPlugins(new MasterConfig.Plugins(bundled(surroundings), Map.of(), Map.of(), flags.trusted()));
+                    .withPlugins(new MasterConfig.Plugins(
+                            BundledPlugins.directories(surroundings),
+                            Map.of(),
+                            flags.pluginSettings(),
+                            flags.trusted()));
             var master = Master.start(
                     flags.masters().isEmpty()
                             ? config
@@ -53,17 +54,5 @@ final class MasterPart {
                     "Fix the error above and retry. Use --http HOST:PORT to change the port or --data DIR to "
                             + "change the directory.");
         }
-    }
-
-    /** Folders of zips: what the variable says, else {@code plugins} beside the lib folder that this class came from. */
-    private static List<Path> bundled(Surroundings surroundings) {
-        var said = surroundings.variable(PLUGINS_VARIABLE);
-        if (said.isPresent()) {
-            return Stream.of(said.get().split(java.io.File.pathSeparator))
-                    .map(Path::of)
-                    .toList();
-        }
-        String home = System.getProperty("moorage.home", "");
-        return home.isEmpty() ? List.of() : List.of(Path.of(home, "plugins"));
     }
 }
