@@ -54,8 +54,7 @@ final class CgroupSearch {
             var recorded = locations.read();
             var bases = chooseV1(recorded);
             if (bases.isEmpty()) {
-                var mount = mounts.v2().orElseThrow(() -> new IOException("none are mounted"));
-                bases = withEarlierBases(subtree(mount, keeper).createBase(name()), recorded);
+                bases = withEarlierBases(createV2Base(keeper), recorded);
             }
             if (!bases.equals(recorded)) {
                 locations.write(bases);
@@ -91,7 +90,8 @@ final class CgroupSearch {
         return bases;
     }
 
-    private CgroupSubtree subtree(Mount mount, Optional<ProcessHandle> keeper) throws IOException {
+    private Path createV2Base(Optional<ProcessHandle> keeper) throws IOException {
+        var mount = mounts.v2().orElseThrow(() -> new IOException("none are mounted"));
         var subtree = systemd.isPresent()
                 ? new CgroupSubtree(new CgroupDelegation(systemd.get(), mount).acquire(name()))
                 : CgroupSubtree.around(mount.own());
@@ -106,7 +106,7 @@ final class CgroupSearch {
                         "the keeper still runs in '%s'; kill process %d and restart the agent".formatted(cgroup, pid));
             }
         }
-        return subtree;
+        return subtree.createBase(name());
     }
 
     /** Running tasks stay where they are, because memory charges do not follow a process into another cgroup. */
@@ -124,10 +124,13 @@ final class CgroupSearch {
         return bases.firstKey().startsWith(CgroupLocations.V2);
     }
 
-    private static Found open(SortedMap<String, Path> bases) throws IOException {
+    private Found open(SortedMap<String, Path> bases) throws IOException {
+        if (!isV2(bases)) {
+            return new Found(new CgroupsV1(bases));
+        }
         var paths = List.copyOf(bases.values());
-        return new Found(
-                isV2(bases) ? new CgroupsV2(paths, CgroupSubtree.controllers(paths.getFirst())) : new CgroupsV1(bases));
+        var controllers = CgroupSubtree.controllers(paths.getFirst());
+        return new Found(new CgroupsV2(paths, controllers, () -> createV2Base(Optional.empty())));
     }
 
     private static Absent absent(IOException cause) {

@@ -13,6 +13,12 @@ import java.util.TreeSet;
 
 /** Version 2: one hierarchy for all controllers (kernel documentation, admin-guide/cgroup-v2). */
 final class CgroupsV2 implements Cgroups {
+    /** Sets up the directory for new containers again. Systemd removes it when its unit stops. */
+    interface Repair {
+        void run() throws IOException;
+    }
+
+    private final Repair repair;
     private final List<CgroupDirectory> directories;
     private final Set<String> missing;
 
@@ -22,7 +28,8 @@ final class CgroupsV2 implements Cgroups {
      * @param bases the directory for new containers, followed by those of previous runs
      * @param controllers the controllers that new containers can use
      */
-    CgroupsV2(List<Path> bases, Set<String> controllers) {
+    CgroupsV2(List<Path> bases, Set<String> controllers, Repair repair) {
+        this.repair = repair;
         directories = bases.stream().map(CgroupDirectory::new).toList();
         missing = new TreeSet<>(CgroupsV1.CONTROLLERS);
         missing.removeAll(controllers);
@@ -35,6 +42,7 @@ final class CgroupsV2 implements Cgroups {
 
     @Override
     public void create(ContainerId containerId, Limits limits) throws IOException {
+        requireBase();
         Path cgroup = directory(containerId).of(containerId);
         Files.createDirectories(cgroup);
         set(cgroup.resolve("memory.max"), limits.memBytes());
@@ -50,6 +58,16 @@ final class CgroupsV2 implements Cgroups {
         }
         set(cgroup.resolve("cpu.max"), Cgroups.quotaMicros(limits));
         set(cgroup.resolve("pids.max"), limits.pidsMax());
+    }
+
+    private synchronized void requireBase() throws IOException {
+        var base = directories.getFirst().base();
+        if (!Files.isDirectory(base)) {
+            repair.run();
+            if (!Files.isDirectory(base)) {
+                throw new IOException("'%s' was removed; restart the agent".formatted(base));
+            }
+        }
     }
 
     /** Converts shares to a weight of 100 per CPU, as Mesos does, within the kernel's range. */

@@ -105,6 +105,18 @@ class CgroupSearchTest {
     }
 
     @Test
+    void shouldEnableControllersAgainAfterTheBaseWasRemoved() throws IOException {
+        var found = found(version2("/own"));
+        var enabled = found.entrances(ID).getFirst().getParent().resolveSibling("cgroup.subtree_control");
+        Files.delete(enabled);
+        Files.delete(enabled.getParent());
+
+        found.create(ID, LIMITS);
+
+        assertThat(enabled).hasContent("+cpu +memory +pids");
+    }
+
+    @Test
     void shouldNotUseThreadedCgroup() throws IOException {
         var mounts = version2("/own");
         Files.writeString(directory.resolve("v2/own/cgroup.type"), "domain threaded\n");
@@ -131,7 +143,7 @@ class CgroupSearchTest {
             Files.writeString(cgroup.resolve(file), "max");
         }
         Files.writeString(cgroup.resolve("memory.events"), "low 0\noom 1\noom_kill 2\noom_group_kill 1\n");
-        var cgroups = new CgroupsV2(List.of(directory.resolve("base")), CgroupsV1.CONTROLLERS);
+        var cgroups = new CgroupsV2(List.of(directory.resolve("base")), CgroupsV1.CONTROLLERS, () -> {});
 
         // when
         cgroups.create(ID, LIMITS);
