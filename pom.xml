@@ -29,6 +29,7 @@
     <module>plugins/gpu</module>
     <module>plugins/cpuset</module>
     <module>plugins/cni</module>
+    <module>plugins/sandbox</module>
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
@@ -49,6 +50,8 @@
     <module>distribution/launcher</module>
     <module>distribution/mesos-clients</module>
     <module>distribution/spark-tests</module>
+    <module>distribution/agent-plugin-tests</module>
+    <module>distribution/vm-tests</module>
     <module>distribution/compatibility-tests</module>
     <module>distribution/architecture-tests</module>
   </modules>

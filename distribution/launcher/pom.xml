@@ -88,6 +88,13 @@
       <type>pom</type>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-sandbox</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -235,6 +242,13 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/cni/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/sandbox/target</directory>
                   <targetPath>agent</targetPath>
                   <includes>
                     <include>*.zip</include>

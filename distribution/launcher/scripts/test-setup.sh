@@ -12,12 +12,25 @@ browser    | browser_is_there | chromium           | -             | Chromium (f
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
-  [ -n "$full$pattern" ] && [ "${suite:-spark}" = spark ] || return 0
-  cat <<'TABLE'
+  [ -n "$full$pattern" ] || return 0
+  [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
+isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
+TABLE
+  [ "${suite:-vm}" != vm ] || cat <<'TABLE'
+vm         | is_x86_64        | -                  | -             | an x86-64 host (the guest runs this host's Java)
+vm         | vm_tools_there   | qemu-system-x86 mmdebstrap debian-archive-keyring e2fsprogs | - | QEMU with mmdebstrap (for the virtual machine)
+TABLE
+  [ "${suite:-spark}" != spark ] || cat <<'TABLE'
 spark      | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
 spark      | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in /usr/lib/jvm or SPARK_JAVA_HOME (for Spark)
 TABLE
 }
+
+isolation_tools_there() { [ -x /usr/lib/cni/bridge ] && hash bwrap ip iptables busybox curl 2>/dev/null; }
+
+is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
+
+vm_tools_there() { hash qemu-system-x86_64 mmdebstrap mke2fs 2>/dev/null; }
 
 pip_is_there() { python3 -m pip --version >/dev/null 2>&1; }
 

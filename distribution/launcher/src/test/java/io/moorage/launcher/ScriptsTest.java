@@ -34,6 +34,10 @@ class ScriptsTest {
                         "distribution/end-to-end/fresh-machine",
                         "distribution/images/build-image.sh",
                         "distribution/launcher/scripts/document-api.sh",
+                        "distribution/vm-tests/build-image",
+                        "distribution/vm-tests/vm",
+                        "distribution/vm-tests/guest/cgroups",
+                        "distribution/vm-tests/guest/control",
                         "examples/build-web-image.sh")
                 .directory(root.toFile())
                 .redirectErrorStream(true);

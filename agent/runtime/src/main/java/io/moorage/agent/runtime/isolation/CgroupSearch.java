@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.isolation;
 
-import io.moorage.agent.runtime.isolation.CgroupMounts.Mount;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;

@@ -1,0 +1,178 @@
+package io.moorage.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** {@code moor up} in its own network and mount namespaces, so that nothing changes on the host. */
+final class PrivateCluster {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Path BUILD =
+            Path.of("../launcher/target").toAbsolutePath().normalize();
+    private static final String MASTER = "127.0.0.1:5050";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final Path home;
+    private final Process namespaces;
+    private final List<String> plugins = new ArrayList<>();
+    private Process server;
+
+    PrivateCluster(Path home) throws IOException {
+        this.home = home;
+        Files.setAttribute(home, "unix:mode", 0755);
+        namespaces = new ProcessBuilder(
+                        "unshare",
+                        "--net",
+                        "--mount",
+                        "sh",
+                        "-ec",
+                        "mkdir -p /run/netns; mount -t tmpfs none /run/netns; ip link set lo up; echo ready; exec cat")
+                .redirectErrorStream(true)
+                .start();
+        assertThat(namespaces.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+    }
+
+    /** Starts the master and the agent, after killing them if they run. */
+    void restart() throws Exception {
+        if (server != null) {
+            server.destroyForcibly().waitFor();
+        }
+        server = inside(moor("up --resources cpus:8;mem:4096;ports:[31000-31099]"))
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(home.resolve("up.log").toFile()))
+                .start();
+        await(
+                () -> get("/moorage/v1/state"),
+                state -> state.at("/agents/0/connected").asBoolean());
+        await(() -> get("/v2/apps"), apps -> apps.has("apps"));
+    }
+
+    void install(String plugin, String... settings) throws Exception {
+        var command = new ArrayList<>(moor("plugin install " + plugin));
+        Stream.of(settings).forEach(setting -> command.addAll(List.of("--set", setting)));
+        run(command);
+        plugins.add(plugin);
+    }
+
+    /** Submits a service that runs the script and then stays. The fields are JSON members with single quotes. */
+    void submit(String id, String fields, String script) throws Exception {
+        var app = (ObjectNode) JSON.readTree("{" + fields.replace('\'', '"') + "}");
+        app.put("id", id).put("cpus", 0.1).put("mem", 32);
+        app.put(
+                "cmd",
+                "cd $MESOS_SANDBOX; {\n%s\n} >draft 2>&1; mv draft %s.report; sleep 3600 & wait".formatted(script, id));
+        curl("-H", "content-type:application/json", "--data", app.toString(), MASTER + "/v2/apps");
+    }
+
+    /** Submits a service and returns its script's output. */
+    List<String> task(String id, String fields, String script) throws Exception {
+        submit(id, fields, script);
+        return report(id);
+    }
+
+    List<String> report(String id) throws Exception {
+        var file = await(
+                () -> {
+                    var found = run(List.of("find", home.toString(), "-name", id + ".report"));
+                    assertThat(found).as("The report of %s", get("/v2/apps")).isNotEmpty();
+                    return found;
+                },
+                found -> true);
+        return Files.readAllLines(Path.of(file));
+    }
+
+    String failure(String id) throws Exception {
+        return await(() -> get("/v2/apps/" + id).at("/app/lastTaskFailure/message"), JsonNode::isTextual)
+                .asText();
+    }
+
+    void delete(String id) throws Exception {
+        curl("-X", "DELETE", MASTER + "/v2/apps/" + id + "?force=true");
+    }
+
+    JsonNode get(String path) throws Exception {
+        return JSON.readTree(curl(MASTER + path));
+    }
+
+    String curl(String... arguments) throws Exception {
+        return run(Stream.concat(
+                        Stream.of("curl", "-sS", "--fail-with-body", "--noproxy", "*", "-m", "60"),
+                        Stream.of(arguments))
+                .toList());
+    }
+
+    String run(List<String> command) throws Exception {
+        var process = inside(command).start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        assertThat(process.waitFor())
+                .as("Exit code of %s:%n%s", command, output)
+                .isZero();
+        return output;
+    }
+
+    /** Removes all services and plugins. */
+    void reset() throws Exception {
+        for (var app : get("/v2/apps").path("apps")) {
+            delete(app.path("id").asText().substring(1));
+        }
+        await(() -> get("/state").findValues("tasks"), lists -> lists.stream().allMatch(JsonNode::isEmpty));
+        while (!plugins.isEmpty()) {
+            run(moor("plugin remove " + plugins.removeLast()));
+        }
+    }
+
+    void stop() throws Exception {
+        try {
+            run(moor("down"));
+        } finally {
+            server.destroyForcibly().waitFor();
+            namespaces.destroy();
+        }
+    }
+
+    /** Polls a state of another process until it meets the condition. */
+    static <T> T await(Callable<T> state, Predicate<T> condition) throws Exception {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                var value = state.call();
+                assertThat(value).matches(condition);
+                return value;
+            } catch (AssertionError notYet) {
+                if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                    throw notYet;
+                }
+            }
+            LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
+        }
+    }
+
+    private static List<String> moor(String arguments) {
+        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-XX:+UseSerialGC"));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dmoorage.home=" + BUILD, "-jar", BUILD + "/moor.jar"));
+        command.addAll(List.of(arguments.split(" ", -1)));
+        return command;
+    }
+
+    private ProcessBuilder inside(List<String> command) {
+        var builder = new ProcessBuilder("nsenter", "--net", "--mount", "--target=" + namespaces.pid(), "--");
+        builder.command().addAll(command);
+        builder.environment().keySet().retainAll(Set.of("PATH", "DOCKER_HOST"));
+        builder.environment().put("HOME", home.toString());
+        return builder.redirectErrorStream(true);
+    }
+}

@@ -1,0 +1,230 @@
+package io.moorage.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs each plugin by its ID and checks its effect from inside real tasks. */
+@Tag("full")
+@Tag("scenarios")
+@Tag("root")
+@Tag("isolation")
+class ShippedPluginsTest {
+    private static final String SEAT = "'resources': {'licenses': 1}";
+    private static final String CORE = "'resources': {'cores': 1}";
+    private static final String BLUE = "'networks': [{'mode': 'container', 'name': 'blue'}]";
+    private static final String AFFINITY = "grep Cpus_allowed_list /proc/self/status | cut -f2\n";
+    private static final String PRIVILEGES = "grep -E '^(CapPrm|NoNewPrivs)' /proc/self/status | cut -f2\n";
+    private static final String NO_CAPABILITIES = "0000000000000000";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    static Path home;
+
+    private static PrivateCluster cluster;
+    private Path files;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new PrivateCluster(home);
+        cluster.restart();
+    }
+
+    @BeforeEach
+    void createFiles() throws IOException {
+        files = Files.setAttribute(Files.createTempDirectory(home, "files"), "unix:mode", 0755);
+    }
+
+    @AfterEach
+    void reset() throws Exception {
+        cluster.reset();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        cluster.stop();
+    }
+
+    @Test
+    void shouldGiveEachLicenseToOneTaskAndNoticeNewOnes() throws Exception {
+        installLicenses();
+        assertThat(cluster.task("seat-1", SEAT, "echo $LICENSES")).containsExactly("a");
+
+        cluster.submit("seat-2", SEAT, "echo $LICENSES");
+        Files.writeString(files.resolve("seats"), "a\nb\n");
+        assertThat(cluster.report("seat-2")).containsExactly("b");
+
+        cluster.submit("seat-3", SEAT, "echo $LICENSES");
+        cluster.delete("seat-1");
+        assertThat(cluster.report("seat-3")).containsExactly("a");
+    }
+
+    @Test
+    void shouldKeepOtherTasksOffExclusiveCore() throws Exception {
+        installCpuset();
+
+        assertThat(cluster.task("pinned", CORE, AFFINITY)).containsExactly("0");
+        assertThat(cluster.task("shared", "", AFFINITY))
+                .singleElement()
+                .asString()
+                .matches("[1-9][-,0-9]*");
+    }
+
+    @Test
+    void shouldShowGpuOnlyToItsTask() throws Exception {
+        installGpu();
+
+        assertThat(cluster.task("gpu-1", "'gpus': 1", visibleGpus(files))).containsExactly("[GPU-a0]", "nvidia0");
+        assertThat(cluster.task("gpu-2", "'gpus': 1", visibleGpus(files))).containsExactly("[GPU-a1]", "nvidia1");
+        assertThat(cluster.task("gpu-none", "", visibleGpus(files))).containsExactly("[]");
+    }
+
+    @Test
+    void shouldConfineTasksOfEveryUserAndLetThemStopGracefully() throws Exception {
+        var secret = Files.writeString(files.resolve("secret"), "secret\n");
+        Files.writeString(files.resolve("public"), "public\n");
+        // Without 'writable', the private /tmp would already hide the agent's data.
+        cluster.install("sandbox", "writable=" + home, "hidden=" + secret);
+        var keeper = cluster.run(List.of("find", home.toString(), "-name", "keeper"));
+        var script = PRIVILEGES + """
+                id -un; cat /proc/1/comm %1$s/secret %1$s/public
+                for path in /etc /var /proc/sys/kernel/hostname /sys/fs/cgroup /tmp /dev/shm .; do
+                  test -w $path && echo $path
+                done
+                test -e %2$s && echo keeper; find /dev -type b
+                trap 'sleep 1; echo stopped >draft; mv draft $(id -un)-stopped.report; exit' TERM
+                """.formatted(files, keeper);
+
+        for (var user : List.of("root", "nobody")) {
+            assertThat(cluster.task(user, "'user': '%s', 'taskKillGracePeriodSeconds': 60".formatted(user), script))
+                    .containsExactly(NO_CAPABILITIES, "1", user, "bwrap", "public", "/tmp", "/dev/shm", ".");
+            cluster.delete(user);
+            assertThat(cluster.report(user + "-stopped")).containsExactly("stopped");
+        }
+    }
+
+    @Test
+    void shouldConnectTasksAndReleaseTheirAddressesAfterAgentCrash() throws Exception {
+        installCni();
+        var served = BLUE + """
+                , 'container': {'type': 'MESOS', 'portMappings': [{'containerPort': 80, 'hostPort': 31007}]},
+                'healthChecks': [{'protocol': 'MESOS_HTTP', 'path': '/', 'intervalSeconds': 2, 'timeoutSeconds': 1,
+                                  'delaySeconds': 0, 'maxConsecutiveFailures': 0}]
+                """;
+        assertThat(cluster.task(
+                        "web",
+                        served,
+                        "echo hello >index.html; busybox httpd; echo $MESOS_CONTAINER_IP; cat /etc/resolv.conf"))
+                .containsExactly("10.77.0.2", "nameserver 10.77.0.1");
+        var app = PrivateCluster.await(
+                () -> cluster.get("/v2/apps/web"),
+                web -> web.at("/app/tasksHealthy").asInt() == 1);
+        assertThat(app.at("/app/tasks/0/ipAddresses/0/ipAddress").asText()).isEqualTo("10.77.0.2");
+        assertThat(cluster.curl("10.77.0.1:31007")).isEqualTo("hello");
+
+        cluster.restart();
+        assertThat(cluster.task("client", BLUE, "curl -sS 10.77.0.2")).containsExactly("hello");
+        cluster.delete("web");
+        cluster.delete("client");
+
+        awaitNoNetworkState();
+    }
+
+    @Test
+    void shouldExplainNetworkFailuresAndUndoEarlierSteps() throws Exception {
+        installCni();
+        Files.writeString(files.resolve("bad.conf"), """
+                {"name": "bad", "type": "ptp", "ipam": {"type": "host-local", "subnet": "nonsense"}}
+                """);
+
+        cluster.submit("unknown", BLUE.replace("blue", "red"), "true");
+        cluster.submit("broken", "'networks': [{'name': 'blue'}, {'name': 'bad'}]", "true");
+
+        assertThat(cluster.failure("unknown")).contains("Network 'red' is not defined", "[bad, blue]");
+        assertThat(cluster.failure("broken")).contains("ptp", "nonsense");
+        cluster.delete("broken");
+        awaitNoNetworkState();
+    }
+
+    @Test
+    @Tag("docker")
+    void shouldCombineAllPluginsInBothRuntimes() throws Exception {
+        cluster.install("sandbox");
+        installLicenses();
+        installCpuset();
+        installGpu();
+        installCni();
+        var image = "moorage-test/plugins:" + ProcessHandle.current().pid();
+        var build =
+                "mkdir -p $0/bin; cp /bin/busybox $0; $0/busybox --install $0/bin; tar -cC $0 . | docker import - $1";
+        cluster.run(List.of("sh", "-ec", build, files + "/image", image));
+        var all = "'gpus': 1, 'resources': {'licenses': 1, 'cores': 1}, ";
+        var script = AFFINITY + PRIVILEGES
+                + "echo $LICENSES; awk '$2 == \"/\" { print substr($4, 1, 2) }' /proc/mounts | tail -1\n";
+        var expected = List.of("0", NO_CAPABILITIES, "1", "a", "ro", "[GPU-a0]", "nvidia0");
+
+        try {
+            var docker = "'container': {'type': 'DOCKER', 'docker': {'image': '%s'}}".formatted(image);
+            assertThat(cluster.task("container", all + docker, script + visibleGpus(Path.of("/dev"))))
+                    .isEqualTo(expected);
+            cluster.delete("container");
+            assertThat(cluster.task("process", all + BLUE + ", 'user': 'nobody'", script + visibleGpus(files)))
+                    .isEqualTo(expected);
+        } finally {
+            cluster.run(List.of("docker", "rmi", "--force", image));
+        }
+    }
+
+    private void installLicenses() throws Exception {
+        cluster.install("licenses", "file=" + Files.writeString(files.resolve("seats"), "# Seats\n a \n\na\n"));
+    }
+
+    private static void installCpuset() throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two CPUs");
+        cluster.install("cpuset", "cores=0");
+    }
+
+    /** The fake GPUs have the device number of /dev/zero. */
+    private void installGpu() throws Exception {
+        for (int minor = 0; minor < 2; minor++) {
+            var gpu = Files.createDirectories(files.resolve("gpus/0000:0%d:00.0".formatted(minor)));
+            Files.writeString(
+                    gpu.resolve("information"), "GPU UUID: \t GPU-a%1$d\nDevice Minor: \t %1$d\n".formatted(minor));
+            cluster.run(List.of("mknod", files + "/nvidia" + minor, "c", "1", "5"));
+        }
+        cluster.install("gpu", "driver-dir=" + files, "device-dir=" + files, "toolkit=false");
+    }
+
+    private static String visibleGpus(Path devices) {
+        return """
+                echo "[$CUDA_VISIBLE_DEVICES]"
+                for gpu in %s/nvidia?; do test $(head -c1 $gpu | wc -c) = 0 || basename $gpu; done
+                """.formatted(devices);
+    }
+
+    private void installCni() throws Exception {
+        Files.writeString(files.resolve("blue.conflist"), """
+                {"cniVersion": "1.0.0", "name": "blue", "plugins": [
+                  {"type": "bridge", "isGateway": true, "dns": {"nameservers": ["10.77.0.1"]},
+                   "ipam": {"type": "host-local", "subnet": "10.77.0.0/24", "dataDir": "%s"}},
+                  {"type": "portmap", "capabilities": {"portMappings": true}}]}
+                """.formatted(files));
+        cluster.install("cni", "config-dir=" + files);
+    }
+
+    private void awaitNoNetworkState() throws Exception {
+        var list = "ls /run/netns; ip -o link show type veth; iptables -t nat -S | grep 31007; find $0 -name '10.77.*'";
+        PrivateCluster.await(() -> cluster.run(List.of("sh", "-c", list, files.toString())), String::isEmpty);
+    }
+}

@@ -1,0 +1,79 @@
+package io.moorage.plugin.sandbox;
+
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Launch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Builds the bwrap(1) command that confines a process task. A later mount covers an earlier one.
+ *
+ * @param hidden the host paths that appear empty
+ * @param writable the host paths and devices that every task may write
+ */
+record Bubblewrap(List<Path> hidden, List<Path> writable) {
+    /** To enter the user's sandbox directory and become that user, which clears them. */
+    private static final List<String> USER_SWITCH = List.of("CAP_SETUID", "CAP_SETGID", "CAP_DAC_READ_SEARCH");
+
+    /** Returns the arguments that are the same for all tasks. */
+    List<String> common() throws IOException {
+        var command = new ArrayList<>(List.of("bwrap", "--unshare-pid", "--unshare-ipc", "--cap-drop", "ALL"));
+        command.addAll(List.of("--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc"));
+        // Root needs no capability to write most kernel settings.
+        command.addAll(bind("--ro-bind", Path.of("/proc/sys")));
+        // A read-only mount would not protect the sockets in /run.
+        for (var directory : List.of("/tmp", "/var/tmp", "/run", "/dev/shm")) {
+            if (Files.isDirectory(Path.of(directory))) {
+                command.addAll(List.of("--perms", "1777", "--tmpfs", directory));
+            }
+        }
+        // This is often a link into /run.
+        var resolver = Path.of("/etc/resolv.conf");
+        if (Files.exists(resolver)) {
+            command.addAll(bind("--ro-bind", resolver));
+        }
+        for (var path : writable) {
+            command.addAll(bind("--dev-bind", path));
+        }
+        for (var path : hidden) {
+            if (Files.isDirectory(path)) {
+                command.addAll(List.of("--tmpfs", path.toRealPath().toString()));
+            } else if (Files.exists(path)) {
+                command.addAll(
+                        List.of("--dev-bind", "/dev/null", path.toRealPath().toString()));
+            }
+        }
+        return command;
+    }
+
+    List<String> prefix(Launch launch) throws IOException {
+        var config = launch.config();
+        var command = new ArrayList<>(common());
+        command.addAll(bind(
+                "--bind",
+                Path.of(config.parent().map(ContainerConfig.Parent::sandbox).orElse(config.sandbox()))));
+        for (var volume : config.volumes()) {
+            command.addAll(bind("--bind", Path.of(volume.hostPath())));
+        }
+        // The agent has already mounted these. Those with a relative target are inside the sandbox directory.
+        for (var mount : launch.mounts()) {
+            if (mount.containerPath().startsWith("/")) {
+                command.addAll(bind(mount.readOnly() ? "--ro-bind" : "--dev-bind", Path.of(mount.containerPath())));
+            }
+        }
+        if (launch.uid().orElse(0) != 0) {
+            USER_SWITCH.forEach(capability -> command.addAll(List.of("--cap-add", capability)));
+        }
+        command.addAll(List.of("--chdir", config.sandbox(), "--"));
+        return command;
+    }
+
+    /** Resolves links first, because bwrap cannot mount on a path with an absolute link. */
+    private static List<String> bind(String option, Path path) throws IOException {
+        var real = path.toRealPath().toString();
+        return List.of(option, real, real);
+    }
+}

@@ -1,0 +1,116 @@
+package io.moorage.plugin.sandbox;
+
+import io.moorage.api.isolation.ExtensionContext;
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
+import io.moorage.api.isolation.Preparation;
+import io.moorage.api.settings.Configurable;
+import io.moorage.api.settings.Setting;
+import io.moorage.api.settings.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.pf4j.Extension;
+
+/** Gives every task private pid, IPC and mount namespaces, a read-only root file system and no capabilities. */
+@Extension
+public final class SandboxIsolator implements Isolator, Configurable {
+    private static final Setting<List<String>> WRITABLE = Setting.list(
+                    "writable", "host paths and devices that process tasks may write")
+            .withDefault("");
+    private static final Setting<List<String>> HIDDEN = Setting.list(
+                    "hidden", "host paths that appear empty to process tasks")
+            .withDefault("");
+    private static final Setting<Boolean> DOCKER =
+            Setting.flag("docker", "whether to restrict Docker tasks too").withDefault("true");
+
+    private Bubblewrap bubblewrap = new Bubblewrap(List.of(), List.of());
+    private boolean restrictsDocker = true;
+
+    @Override
+    public String name() {
+        return "sandbox";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(WRITABLE, HIDDEN, DOCKER);
+    }
+
+    @Override
+    public void configure(Settings settings) {
+        bubblewrap = new Bubblewrap(paths(settings, HIDDEN), paths(settings, WRITABLE));
+        restrictsDocker = settings.get(DOCKER);
+    }
+
+    private static List<Path> paths(Settings settings, Setting<List<String>> setting) {
+        var paths = settings.get(setting).stream().map(Path::of).toList();
+        if (!paths.stream().allMatch(Path::isAbsolute)) {
+            throw new IllegalArgumentException(
+                    "Setting '%s' is invalid: expected absolute paths.".formatted(setting.key()));
+        }
+        return paths;
+    }
+
+    /** Creates a trial sandbox, so that an unsuitable host rejects the plugin instead of failing each task. */
+    @Override
+    public void open(ExtensionContext context) {
+        var hidden = new ArrayList<>(bubblewrap.hidden());
+        hidden.add(Path.of(context.dataDirectory()));
+        bubblewrap = new Bubblewrap(hidden, bubblewrap.writable());
+        try {
+            var command = new ArrayList<>(bubblewrap.common());
+            command.add("true");
+            var trial = new ProcessBuilder(command).redirectErrorStream(true).start();
+            var output = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (trial.onExit().join().exitValue() != 0) {
+                throw new IOException(output);
+            }
+        } catch (NoSuchFileException e) {
+            throw new UncheckedIOException(missing(e), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "Cannot create a sandbox: %s. Install bubblewrap 0.5 or newer, and run the agent as root or allow user namespaces."
+                            .formatted(e.getMessage()),
+                    e);
+        }
+    }
+
+    @Override
+    public boolean dropsPrivileges() {
+        return true;
+    }
+
+    @Override
+    public Preparation prepare(Launch launch) {
+        if (launch.config().hasImage()) {
+            return restrictsDocker ? restrictContainer(launch) : launch.unchanged();
+        }
+        try {
+            return launch.unchanged().withExecPrefix(bubblewrap.prefix(launch));
+        } catch (NoSuchFileException e) {
+            return new Preparation.Refused(missing(e));
+        } catch (IOException e) {
+            return new Preparation.Refused("Cannot create a sandbox: %s.".formatted(e));
+        }
+    }
+
+    private static String missing(NoSuchFileException cause) {
+        return "Cannot create a sandbox: '%s' does not exist. Create it on the host.".formatted(cause.getFile());
+    }
+
+    private static Preparation restrictContainer(Launch launch) {
+        if (launch.config().task().container().orElseThrow().privileged()) {
+            return new Preparation.Refused("Cannot sandbox a privileged container. Remove 'privileged' from the task.");
+        }
+        return launch.unchanged()
+                .withDockerOption("read-only", "true")
+                .withDockerOption("tmpfs", "/tmp")
+                .withDockerOption("cap-drop", "ALL")
+                .withDockerOption("security-opt", "no-new-privileges");
+    }
+}
