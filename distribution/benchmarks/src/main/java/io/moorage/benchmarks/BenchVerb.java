@@ -1,5 +1,6 @@
 package io.moorage.benchmarks;
 
+import io.moorage.agent.runtime.extension.ExtensionException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.RuntimeChoice;
 import java.io.IOException;
@@ -82,6 +83,35 @@ public final class BenchVerb implements Callable<Integer> {
                 }
             }
             tellUse(cluster, runtime, report);
+        }
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
+    @Command(description = "Measure the agent CPU time per task with and without a no-op isolator.")
+    int isolator(
+            @Option(
+                            names = "--rounds",
+                            paramLabel = "N",
+                            defaultValue = "15",
+                            description = "number of rounds (default: 15)")
+                    int rounds,
+            @Option(
+                            names = "--tasks",
+                            paramLabel = "N",
+                            defaultValue = "500",
+                            description = "tasks per round and variant (default: 500)")
+                    int tasks,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
+            throws IOException, InterruptedException, ExtensionException {
+        if (Math.min(rounds, tasks) < 1) {
+            throw new ParameterException(spec.commandLine(), "--rounds and --tasks must be at least 1.");
+        }
+        var report = new Report(surroundings, "isolator");
+        report.put("rounds", rounds);
+        report.put("tasks", tasks);
+        try (var cluster = BenchCluster.in(data, surroundings)) {
+            new IsolatorBenchmark(cluster.folder(), report).measure(rounds, tasks);
         }
         report.print();
         return CommandLine.ExitCode.OK;

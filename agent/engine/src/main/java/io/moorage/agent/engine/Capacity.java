@@ -49,7 +49,7 @@ final class Capacity {
                     : Optional.of("it needs %s %s, but this agent has %s with only %s free"
                             .formatted(wanted, name, all, new Scalar(Math.max(0, free))));
         }
-        var free = taken == null ? only(name, all) : only(name, all).minus(only(name, taken));
+        var free = taken == null ? only(name, all) : only(name, all).minusUpTo(only(name, taken));
         boolean fits = free.contains(only(name, wanted));
         return fits
                 ? Optional.empty()

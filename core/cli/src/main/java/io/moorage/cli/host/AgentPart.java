@@ -7,11 +7,12 @@ import io.moorage.agent.daemon.ResourceText;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.runtime.CappedContainerizer;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.extension.AgentExtensions;
+import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.fetch.Fetcher;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
 import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
-import io.moorage.agent.runtime.isolation.ContainerUsage;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
@@ -78,17 +79,21 @@ final class AgentPart {
                 flags.executors());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         var fetcher = new Fetcher(FETCH_STALL_MAX);
+        var extensions = new AgentExtensions(data);
+        var plugins = new PluginIsolation(extensions, users);
         var host = new HostRuntimes(
                 flags.runtime() == RuntimeChoice.docker
                         ? Optional.empty()
                         : Optional.of(CgroupIsolator.detect(isolation(data), data.resolve("keeper"))),
-                DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK)));
+                DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK), plugins.prepared()),
+                extensions,
+                plugins);
         try {
             return Agent.start(
                     settings,
                     runtimes(host, flags, data, users, fetcher),
                     new ProbedHealth(new SandboxCommands(users)),
-                    new HostView(() -> ContainerUsage.now()::of, fetcher::metrics, log, host));
+                    new HostView(host::usage, fetcher::metrics, log, host));
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot start the agent in '%s'.".formatted(data),
@@ -111,9 +116,11 @@ final class AgentPart {
             // The cgroup goes last: what the others put before the command then runs inside it too.
             var isolators = List.of(new PortsIsolator(), host.cgroups().get());
             var config = ProcessConfig.in(data.resolve("keeper")).with(users);
-            runtimes.add(new ProcessContainerizer(config, isolators));
+            runtimes.add(
+                    new ProcessContainerizer(config, isolators, host.plugins().prepared()));
         }
         host.docker().ifPresent(runtimes::add);
+        runtimes.replaceAll(host.plugins()::attach);
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);
         }

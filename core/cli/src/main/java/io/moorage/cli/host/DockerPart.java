@@ -7,6 +7,7 @@ import io.moorage.agent.runtime.docker.DockerEngine;
 import io.moorage.agent.runtime.docker.EngineUnavailableException;
 import io.moorage.agent.runtime.docker.LeftContainers;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.api.isolation.Isolator;
 import io.moorage.cli.client.FailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,11 +30,11 @@ final class DockerPart {
     private DockerPart() {}
 
     /** Returns the runtime, unless --runtime disables it. */
-    static Optional<DockerDiscovery> runtime(RuntimeChoice choice, Path data, String ip) {
+    static Optional<DockerDiscovery> runtime(RuntimeChoice choice, Path data, String ip, Isolator plugins) {
         if (choice == RuntimeChoice.process) {
             return Optional.empty();
         }
-        var docker = new DockerDiscovery(() -> probe(choice, data), () -> start(data, ip), usedBefore(data));
+        var docker = new DockerDiscovery(() -> probe(choice, data), () -> start(data, ip, plugins), usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
             throw FailedException.refused(
@@ -56,9 +57,9 @@ final class DockerPart {
                                 .formatted(SOCKET));
     }
 
-    private static DockerContainerizer start(Path data, String ip) {
+    private static DockerContainerizer start(Path data, String ip, Isolator plugins) {
         var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip);
-        return new DockerContainerizer(config, List.of(new PortsIsolator()));
+        return new DockerContainerizer(config, List.of(new PortsIsolator(), plugins));
     }
 
     private static boolean usedBefore(Path data) {

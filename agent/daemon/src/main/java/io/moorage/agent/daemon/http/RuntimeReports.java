@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,4 +12,7 @@ public interface RuntimeReports {
 
     /** Reports the current states before returning, and later each change, from any thread. */
     void subscribe(Consumer<List<RuntimeStatus>> listener);
+
+    /** Likewise reports the agent's total resources, if plugins can add to the configured ones. */
+    default void subscribeResources(Resources configured, Consumer<Resources> listener) {}
 }
