@@ -40,7 +40,8 @@ public record TaskInfo(
         SortedMap<String, SecretReference> secrets,
 
         @Requires("task-groups") List<TaskId> group,
-        @Requires("task-groups") List<SharedDirectory> sharedDirectories) {
+        @Requires("task-groups") List<SharedDirectory> sharedDirectories,
+        @Requires("exec") Optional<TerminalSize> terminal) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -53,6 +54,7 @@ public record TaskInfo(
         executor = executor == null ? Optional.empty() : executor;
         group = group == null ? List.of() : List.copyOf(group);
         sharedDirectories = sharedDirectories == null ? List.of() : List.copyOf(sharedDirectories);
+        terminal = terminal == null ? Optional.empty() : terminal;
         data = data == null ? Blob.EMPTY : data;
         additionalHealthChecks = additionalHealthChecks == null ? List.of() : List.copyOf(additionalHealthChecks);
         secrets = secrets == null || secrets.isEmpty()
@@ -94,7 +96,8 @@ public record TaskInfo(
                 List.of(),
                 Collections.emptySortedMap(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Creates a task with no maximum completion time, check or limits. */

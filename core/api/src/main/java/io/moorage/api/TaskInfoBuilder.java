@@ -26,6 +26,7 @@ public final class TaskInfoBuilder {
     private SortedMap<String, SecretReference> secrets;
     private List<TaskId> group;
     private List<SharedDirectory> sharedDirectories;
+    private Optional<TerminalSize> terminal;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -47,6 +48,7 @@ public final class TaskInfoBuilder {
         secrets = task.secrets();
         group = task.group();
         sharedDirectories = task.sharedDirectories();
+        terminal = task.terminal();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -145,6 +147,12 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /** Runs the command on a terminal that clients can attach to. Ignored with an image or a custom executor. */
+    public TaskInfoBuilder terminal(Optional<TerminalSize> value) {
+        terminal = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -165,6 +173,7 @@ public final class TaskInfoBuilder {
                 additionalHealthChecks,
                 secrets,
                 group,
-                sharedDirectories);
+                sharedDirectories,
+                terminal);
     }
 }

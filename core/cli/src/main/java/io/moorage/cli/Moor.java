@@ -82,6 +82,7 @@ public final class Moor {
             VERBS.forEach((name, make) -> line.addSubcommand(name, make.apply(surroundings)));
         }
         line.setUsageHelpWidth(USAGE_WIDTH);
+        line.setExpandAtFiles(!asked.equals("exec")); // In "curl -d @file", the file is the task's.
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOut(new java.io.PrintWriter(surroundings.out(), true));
         line.setErr(new java.io.PrintWriter(surroundings.err(), true));
@@ -127,6 +128,7 @@ public final class Moor {
         verbs.put("ps", PsVerb::new);
         verbs.put("describe", DescribeVerb::new);
         verbs.put("logs", LogsVerb::new);
+        verbs.put("exec", ExecVerb::new);
         verbs.put("scale", ScaleVerb::new);
         verbs.put("restart", RestartVerb::new);
         verbs.put("kill", KillVerb::new);

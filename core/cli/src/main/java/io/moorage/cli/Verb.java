@@ -41,10 +41,15 @@ abstract class Verb implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         try {
-            return run().code();
+            return processExitCode(run());
         } catch (FailedException failed) {
             return Failures.print(failed, json(), surroundings).code();
         }
+    }
+
+    /** Lets a command exit with the code of a remote process. */
+    int processExitCode(ExitCode result) {
+        return result.code();
     }
 
     Surroundings surroundings() {

@@ -3,7 +3,6 @@ package io.moorage.endpoints;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.MessageSchema;
-import io.moorage.wire.RecordIo;
 import io.moorage.wire.Schema;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireException;
@@ -19,7 +18,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads calls of Mesos' operator API: one path, and a call in the body. A request is judged in Mesos' order: method, types, body, call, and
@@ -110,27 +108,13 @@ public final class OperatorCalls {
             refuse(context, 415, "Expecting 'Message-Content-Type' of application/json or application/x-protobuf");
             return;
         }
-        var records = new RecordIo(WireLimits.DEFAULT.bytesMax());
-        var read = new AtomicBoolean();
-        request.handler(chunk -> {
-            if (read.get()) {
-                return;
-            }
-            try {
-                records.read(chunk.getBytes()).stream().findFirst().ifPresent(first -> {
-                    read.set(true);
-                    decode(context, encoding.get(), Buffer.buffer(first));
-                });
-            } catch (WireException unreadable) {
-                read.set(true);
-                refuse(context, 400, String.valueOf(unreadable.getMessage()));
-            }
-        });
-        request.endHandler(end -> {
-            if (read.compareAndSet(false, true)) {
-                refuse(context, 400, "Received EOF while reading the first record of a streaming request");
-            }
-        });
+        new RecordReader(context, encoding.get())
+                .next()
+                .onFailure(error -> refuse(context, 400, String.valueOf(error.getMessage())))
+                .onSuccess(first -> first.ifPresentOrElse(
+                        record -> decode(context, encoding.get(), Buffer.buffer(record)),
+                        () -> refuse(
+                                context, 400, "Received EOF while reading the first record of a streaming request")));
     }
 
     private void decode(RoutingContext context, Encoding encoding, Buffer body) {

@@ -15,6 +15,7 @@ public final class Capabilities {
 
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
+            "exec",
             "agent-unregister",
             "executors",
             "health-checks",
@@ -24,7 +25,7 @@ public final class Capabilities {
 
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT =
-            sorted(Set.of(ADVERTISED, "executors", "health-checks", "networks", "task-groups"));
+            sorted(Set.of(ADVERTISED, "exec", "executors", "health-checks", "networks", "task-groups"));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

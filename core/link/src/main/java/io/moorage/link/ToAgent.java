@@ -11,6 +11,7 @@ import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
@@ -155,4 +156,9 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("MessageExecutor")
     @Requires("executors")
     record MessageExecutor(ExecutorKey executor, Blob data) implements ToAgent {}
+
+    /** Asks the agent to connect to {@link ExecFrame#PATH} with the ticket and run an authorized command in a task. */
+    @TypeName("OpenExec")
+    @Requires("exec")
+    record OpenExec(String ticket, TaskKey task, ExecRequest request) implements ToAgent {}
 }

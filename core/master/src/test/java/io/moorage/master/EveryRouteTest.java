@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import io.moorage.link.ExecFrame;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
@@ -47,6 +48,8 @@ class EveryRouteTest {
             "/moorage/v1/agent/leader",
             "/moorage/v1/peer/cluster",
             "/moorage/v1/peer/x",
+            // Its ticket comes from an authorized request.
+            ExecFrame.PATH,
             // Their first message says who they are.
             "/moorage/v1/agent",
             HostProtocol.PATH);

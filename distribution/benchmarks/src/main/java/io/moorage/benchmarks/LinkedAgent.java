@@ -158,6 +158,7 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.ShutdownExecutor shutdown -> {}
             case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.ReadFile read -> {}
+            case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }
     }

@@ -10,6 +10,10 @@ import io.moorage.agent.daemon.http.RuntimeReports;
 import io.moorage.agent.daemon.http.TaskHistory;
 import io.moorage.agent.daemon.http.ThisAgent;
 import io.moorage.agent.daemon.journal.Journal;
+import io.moorage.agent.daemon.nested.ContainerCalls;
+import io.moorage.agent.daemon.nested.TaskTerminal;
+import io.moorage.agent.daemon.session.ExecConnection;
+import io.moorage.agent.daemon.session.Sessions;
 import io.moorage.agent.engine.AgentConfig;
 import io.moorage.agent.engine.AgentEngine;
 import io.moorage.agent.engine.AgentImage;
@@ -19,6 +23,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.link.Capabilities;
@@ -27,6 +32,8 @@ import io.moorage.link.ToMaster;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.WebSocketBase;
+import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -42,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +72,7 @@ public final class Agent implements AutoCloseable {
     private final DiskWatch disk;
     private final AgentHttp http;
     private final ExecutorApi executors;
+    private final Sessions sessions;
     private final String executorEndpoint;
     private final TaskHistory history = new TaskHistory();
     private final AtomicLong launchErrors = new AtomicLong();
@@ -144,12 +153,20 @@ public final class Agent implements AutoCloseable {
                 new ExecutorApi.Config(info, settings.dataDirectory().resolve("executor.key"), settings.authenticate()),
                 loop::image,
                 loop::offer);
+        sessions = new Sessions(containerizers::exec, id -> loop.image().runs(id));
+        closers.push(sessions);
+        var askedMasters = new AskedMasters(vertx, settings.masters(), identity);
+        var containerCalls = new ContainerCalls(loop::image, sessions, askedMasters::authorize);
+        UnaryOperator<Router> forExecutors =
+                router -> containerCalls.mountForExecutors(vertx, executors.mount(router), executors::caller);
         executorEndpoint = place.keys().isPresent()
                 ? ExecutorEndpoint.separate(
-                        vertx, executors, settings.dataDirectory().resolve("executor.port"))
+                        vertx,
+                        forExecutors.apply(Router.router(vertx)),
+                        settings.dataDirectory().resolve("executor.port"))
                 : ExecutorEndpoint.shared(settings, http.port());
-        http.tell(executors.mount(
-                AgentRoutes.router(vertx, described(settings, info, host), host, gate(vertx, identity))));
+        http.tell(forExecutors.apply(
+                AgentRoutes.router(vertx, described(settings, info, host), host, gate(askedMasters), containerCalls)));
         var desk = new SandboxDesk(
                 settings.workDirectory(), () -> loop.image().agentId(), task -> history.sandbox(loop.image(), task));
         link = new MasterLink(
@@ -163,12 +180,9 @@ public final class Agent implements AutoCloseable {
         this.closers = closers;
     }
 
-    private CallerGate gate(Vertx vertx, Optional<AgentIdentity> identity) {
+    private CallerGate gate(AskedMasters masters) {
         return new CallerGate(
-                settings.authenticate()
-                        ? Optional.of(new AskedMasters(vertx, settings.masters(), identity))
-                        : Optional.empty(),
-                InstantSource.system());
+                settings.authenticate() ? Optional.of(masters) : Optional.empty(), InstantSource.system());
     }
 
     /** As Mesos' operators know an agent. */
@@ -256,6 +270,8 @@ public final class Agent implements AutoCloseable {
     private void heard(ContainerEvent event) {
         if (event instanceof ContainerEvent.Failed) {
             launchErrors.incrementAndGet();
+        } else if (event instanceof ContainerEvent.Exited exited) {
+            sessions.containerExited(exited.containerId(), exited.exit());
         }
         offer(new AgentInput.Container(event));
     }
@@ -282,11 +298,12 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.Launch launch -> {
                 GroupSandbox.prepare(launch.config());
                 disk.launched(launch.config());
-                containerizers.launch(executors.withAccess(launch.config(), executorEndpoint));
+                containerizers.launch(executors.withAccess(TaskTerminal.wrap(launch.config()), executorEndpoint));
             }
             case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> {
                 executors.remove(remove.containerId());
+                sessions.containerExited(remove.containerId(), new ExitStatus.Unknown());
                 containerizers.remove(remove.containerId());
             }
             case AgentOutput.ToExecutor to -> executors.send(to.containerId(), to.event());
@@ -372,6 +389,11 @@ public final class Agent implements AutoCloseable {
         @Override
         public void asked(ToAgent message, Consumer<ToMaster> answer) {
             desk.asked(message, answer);
+        }
+
+        @Override
+        public void exec(WebSocketBase socket, ToAgent.OpenExec exec) {
+            ExecConnection.serve(socket, exec, loop.image(), sessions);
         }
     }
 }

@@ -36,22 +36,30 @@ final class AskedMasters implements CallerGate.Masters {
 
     @Override
     public Future<Said> ask(String authorization) {
-        return ask(0, authorization);
+        return ask(0, authorization, Optional.empty());
     }
 
-    private Future<Said> ask(int number, String authorization) {
+    /** Has a container call authorized and audited, and returns the status. */
+    Future<Integer> authorize(String authorization, JsonObject call) {
+        return ask(0, authorization, Optional.of(call)).map(Said::status);
+    }
+
+    private Future<Said> ask(int number, String authorization, Optional<JsonObject> call) {
         var master = masters.get(number);
         return client.request(HttpMethod.GET, master.port(), master.host(), PATH)
-                .compose(request -> send(request, authorization))
-                .recover(error ->
-                        number + 1 < masters.size() ? ask(number + 1, authorization) : Future.failedFuture(error));
+                .compose(request -> send(request, authorization, call))
+                .recover(error -> number + 1 < masters.size()
+                        ? ask(number + 1, authorization, call)
+                        : Future.failedFuture(error));
     }
 
-    private static Future<Said> send(HttpClientRequest request, String authorization) {
+    private static Future<Said> send(HttpClientRequest request, String authorization, Optional<JsonObject> call) {
         if (!authorization.isEmpty()) {
             request.putHeader("authorization", authorization);
         }
-        return request.send()
+        call.ifPresent(body -> request.setMethod(HttpMethod.POST).setURI(PATH + "/container"));
+        return call.map(body -> request.send(body.toBuffer()))
+                .orElseGet(request::send)
                 .compose(answer -> answer.body()
                         .map(body -> new Said(
                                 answer.statusCode(),

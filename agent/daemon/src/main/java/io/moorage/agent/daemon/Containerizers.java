@@ -6,6 +6,9 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,5 +124,12 @@ final class Containerizers implements AutoCloseable {
 
     private void failed(ContainerId id, String sentence) {
         listener.on(new ContainerEvent.Failed(id, sentence));
+    }
+
+    /** Unlike the other methods, this one blocks and may be called from any thread. */
+    ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        return choose(container)
+                .orElseThrow(() -> new IOException("the container's runtime is not available"))
+                .exec(container, pid, request);
     }
 }

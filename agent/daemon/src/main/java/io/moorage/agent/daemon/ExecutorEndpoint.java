@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -27,7 +26,7 @@ final class ExecutorEndpoint {
     }
 
     /** Serves the API on a loopback port, as executors cannot verify the cluster's CA. The port survives restarts. */
-    static String separate(Vertx vertx, ExecutorApi api, Path portFile) throws IOException, InterruptedException {
+    static String separate(Vertx vertx, Router routes, Path portFile) throws IOException, InterruptedException {
         AgentHttp http;
         try {
             http = listen(
@@ -40,7 +39,7 @@ final class ExecutorEndpoint {
             http = listen(vertx, 0);
         }
         Files.writeString(portFile, http.port() + "\n");
-        http.tell(api.mount(Router.router(vertx)));
+        http.tell(routes);
         return LOOPBACK + ":" + http.port();
     }
 

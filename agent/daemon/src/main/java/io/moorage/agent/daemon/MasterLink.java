@@ -4,6 +4,7 @@ import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.ExecFrame;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
@@ -15,6 +16,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientWebSocket;
 import io.vertx.core.http.UpgradeRejectedException;
+import io.vertx.core.http.WebSocketBase;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.http.WebSocketConnectOptions;
@@ -50,6 +52,9 @@ final class MasterLink implements AutoCloseable {
     private static final int DOUBT_PART = 4;
 
     private static final Duration RENEWAL_LOOK = Duration.ofHours(1);
+    /** More than a master has exec sessions, so that they cannot block the link. */
+    private static final int CONNECTIONS_MAX = 2_000;
+
     private static final int FORBIDDEN = 403;
     private static final int REASON_BYTES_MAX = 123; // RFC 6455, section 5.5
     static final long UNSENT_BYTES_MAX = 64L * 1024 * 1024;
@@ -70,6 +75,9 @@ final class MasterLink implements AutoCloseable {
 
         /** Answers {@link ToAgent.ReadFile} and {@link ToAgent.BrowseFiles}, from any thread. */
         void asked(ToAgent message, Consumer<ToMaster> answer);
+
+        /** Takes over the separate connection of an exec session. */
+        void exec(WebSocketBase socket, ToAgent.OpenExec exec);
     }
 
     private final RecordCodec<Frame> codec = RecordCodec.cbor(Frame.class);
@@ -123,6 +131,7 @@ final class MasterLink implements AutoCloseable {
         this.identity = identity;
         var options = new WebSocketClientOptions()
                 .setConnectTimeout(5_000)
+                .setMaxConnections(CONNECTIONS_MAX)
                 .setMaxFrameSize(LinkProtocol.FRAME_BYTES_MAX)
                 .setMaxMessageSize(LinkProtocol.FRAME_BYTES_MAX);
         identity.ifPresent(held -> {
@@ -339,6 +348,10 @@ final class MasterLink implements AutoCloseable {
         }
         if (message instanceof ToAgent.Ping ping) {
             write(connection, new ToMaster.Pong(ping.number()));
+        } else if (message instanceof ToAgent.OpenExec exec) {
+            client.connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + exec.ticket()))
+                    .onSuccess(socket -> listener.exec(socket, exec))
+                    .onFailure(e -> LOG.warn("Cannot connect an exec session to the master: {}", e.toString()));
         } else if (message instanceof ToAgent.ReadFile || message instanceof ToAgent.BrowseFiles) {
             listener.asked(message, answer -> send(connection.id, answer));
         } else if (!listener.said(connection.id, epoch, message)) {

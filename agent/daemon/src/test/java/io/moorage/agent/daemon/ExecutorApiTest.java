@@ -6,6 +6,7 @@ import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Resources;
 import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -103,7 +104,7 @@ class ExecutorApiTest {
             try (var http = HttpClient.newHttpClient()) {
                 var api = new ExecutorApi(
                         vertx, new ExecutorApi.Config(info, data.resolve("key"), true), agent::image, input -> true);
-                var endpoint = ExecutorEndpoint.separate(vertx, api, data.resolve("port"));
+                var endpoint = ExecutorEndpoint.separate(vertx, api.mount(Router.router(vertx)), data.resolve("port"));
                 endpoints.add(endpoint);
                 var request = HttpRequest.newBuilder(URI.create("http://" + endpoint + "/api/v1/executor"))
                         .build();

@@ -64,6 +64,26 @@ final class Libc {
 
     static native int fcntl(int fd, int command, long argument);
 
+    static native int open(String path, int flags);
+
+    static native int close(int fd);
+
+    static native int pipe2(int[] ends, int flags);
+
+    static native long read(int fd, byte[] buffer, long count);
+
+    static native long write(int fd, byte[] buffer, long count);
+
+    static native int poll(byte[] entries, long count, int timeoutMillis);
+
+    static native int fchown(int fd, int uid, int gid);
+
+    static native int ioctl(int fd, long request, short[] argument);
+
+    static native int unlockpt(int fd);
+
+    static native int ptsname_r(int fd, byte[] name, long length);
+
     static native String strerror(int error);
 
     /** "No such file or directory (errno 2)". */

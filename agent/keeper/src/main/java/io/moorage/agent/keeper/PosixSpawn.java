@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,8 +65,13 @@ final class PosixSpawn implements Spawner {
 
     @Override
     public Result spawn(Program program) {
-        try (var argv = new NativeStrings(program.argv());
-                var envp = new NativeStrings(program.environment());
+        return spawn(program.path(), program.argv(), program.environment(), actions -> fillActions(actions, program));
+    }
+
+    /** Starts a program. {@code fileActions} sets up its descriptors and returns 0 or an error number. */
+    Result spawn(String path, List<String> arguments, List<String> environment, ToIntFunction<Pointer> fileActions) {
+        try (var argv = new NativeStrings(arguments);
+                var envp = new NativeStrings(environment);
                 var attributes = new Memory(ATTRIBUTES_BYTES);
                 var actions = new Memory(FILE_ACTIONS_BYTES);
                 var pid = new Memory(Integer.BYTES)) {
@@ -75,9 +81,9 @@ final class PosixSpawn implements Spawner {
             Libc.posix_spawn_file_actions_init(actions);
             try {
                 fillAttributes(attributes);
-                int error = fillActions(actions, program);
+                int error = fileActions.applyAsInt(actions);
                 if (error == 0) {
-                    error = Libc.posix_spawn(pid, program.path(), actions, attributes, argv.pointer(), envp.pointer());
+                    error = Libc.posix_spawn(pid, path, actions, attributes, argv.pointer(), envp.pointer());
                 }
                 return error == 0 ? new Result.Spawned(pid.getInt(0)) : new Result.Failed(error);
             } finally {
@@ -101,11 +107,7 @@ final class PosixSpawn implements Spawner {
     private int fillActions(Pointer actions, Program program) {
         var errors = new ArrayList<Integer>();
         // First, so that a child whose output hangs does not keep the caller's connections open after its death.
-        if (addCloseFrom.isPresent()) {
-            errors.add(addCloseFrom.get().invokeInt(new Object[] {actions, 3}));
-        } else {
-            markCloseOnExec();
-        }
+        errors.add(closeOthers(actions));
         errors.add(Libc.posix_spawn_file_actions_addopen(actions, 0, "/dev/null", 0, 0));
         errors.add(addOutput(actions, 1, program.stdout()));
         errors.add(
@@ -117,6 +119,15 @@ final class PosixSpawn implements Spawner {
                     actions, program.cwd().toString()));
         }
         return errors.stream().filter(error -> error != 0).findFirst().orElse(0);
+    }
+
+    /** Keeps descriptors from 3 on from the child. */
+    int closeOthers(Pointer actions) {
+        if (addCloseFrom.isPresent()) {
+            return addCloseFrom.get().invokeInt(new Object[] {actions, 3});
+        }
+        markCloseOnExec();
+        return 0;
     }
 
     private static int addOutput(Pointer actions, int fd, Path file) {

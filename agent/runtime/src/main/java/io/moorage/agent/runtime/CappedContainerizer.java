@@ -7,6 +7,9 @@ import io.moorage.api.TaskLimits;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,5 +69,10 @@ public final class CappedContainerizer implements Containerizer {
     @Override
     public void grow(ContainerConfig grown, Runnable done) {
         runtime.grow(grown.withTask(capped(grown.task())), done);
+    }
+
+    @Override
+    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        return runtime.exec(container, pid, request);
     }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param environment to start it with
  */
 public record HandedOver(List<String> argv, SortedMap<String, String> environment) {
-    private static final String CARRIER = "MOORAGE_HANDED_OVER_";
+    public static final String CARRIER = "MOORAGE_HANDED_OVER_";
     /** Variables that a shell does not let anybody set. */
     private static final Set<String> KEPT =
             Set.of("UID", "EUID", "PPID", "SHELLOPTS", "BASHOPTS", "BASH_VERSINFO", "_");

@@ -2,6 +2,7 @@ package io.moorage.api.containerizer;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.Experimental;
+import java.io.IOException;
 import java.util.List;
 import org.pf4j.ExtensionPoint;
 
@@ -58,4 +59,15 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
     /** Stops monitoring. Containers keep running. */
     @Override
     void close();
+
+    /**
+     * Starts a command in a running container, with no more access than the container's own processes. Unlike the other
+     * methods, this one may block and is called from any thread, and an exception does not fail the container.
+     *
+     * @param pid as reported in {@link ContainerEvent.Started}
+     * @throws IOException with the cause if the command cannot be started
+     */
+    default ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        throw new IOException("runtime '%s' cannot run commands in its containers".formatted(name()));
+    }
 }

@@ -10,7 +10,7 @@ import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
 
 /** The clusters whose masters moor believes over https: the certificates of their authorities, one a file in {@code ~/.moor/authorities}. */
 public final class Authorities {
@@ -23,13 +23,11 @@ public final class Authorities {
     }
 
     /** For connections to masters; absent if no authority is known, and then those of the Java runtime count. */
-    Optional<SSLSocketFactory> sockets() {
+    Optional<SSLContext> context() {
         var known = fingerprints();
         return known.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new KnownAuthorities(known, surroundings.clock())
-                        .context()
-                        .getSocketFactory());
+                : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
     }
 
     /** For those that cannot do without. */

@@ -7,12 +7,16 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
@@ -141,6 +145,24 @@ public final class MasterClient {
         }
     }
 
+    /** Opens a WebSocket. The path carries its own ticket, so no token is sent. */
+    public WebSocket webSocket(String path, WebSocket.Listener listener) {
+        var client = HttpClient.newBuilder();
+        authorities
+                .filter(known -> address.secure())
+                .flatMap(Authorities::context)
+                .ifPresent(client::sslContext);
+        try {
+            return client.build()
+                    .newWebSocketBuilder()
+                    .connectTimeout(Duration.ofMillis(READ_MILLIS_MAX))
+                    .buildAsync(URI.create(address.url().replaceFirst("^http", "ws") + path), listener)
+                    .join();
+        } catch (CompletionException e) {
+            throw unreachable(new IOException(e.getMessage(), e));
+        }
+    }
+
     /** One header of an answer; absent too when the answer is a refusal. */
     public Optional<String> header(String path, String name) {
         HttpURLConnection connection = open("GET", path, READ_MILLIS_MAX);
@@ -218,11 +240,14 @@ public final class MasterClient {
     }
 
     private void believe(HttpsURLConnection connection) {
-        authorities.flatMap(Authorities::sockets).ifPresent(sockets -> {
-            connection.setSSLSocketFactory(sockets);
-            // The certificate says that it is a master; by which name it is reached says nothing.
-            connection.setHostnameVerifier((name, session) -> true);
-        });
+        authorities
+                .flatMap(Authorities::context)
+                .map(SSLContext::getSocketFactory)
+                .ifPresent(sockets -> {
+                    connection.setSSLSocketFactory(sockets);
+                    // The certificate says that it is a master; by which name it is reached says nothing.
+                    connection.setHostnameVerifier((name, session) -> true);
+                });
     }
 
     private FailedException unreachable(IOException broken) {

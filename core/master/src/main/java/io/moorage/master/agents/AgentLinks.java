@@ -109,6 +109,13 @@ public final class AgentLinks {
         }
     }
 
+    /** Sends a message from any thread; returns false if the agent is not connected. */
+    public boolean sendIfConnected(AgentId agentId, ToAgent message) {
+        var session = sessionOf(agentId);
+        session.ifPresent(link -> link.send(message));
+        return session.isPresent();
+    }
+
     Optional<AgentSession> sessionOf(AgentId agentId) {
         return Optional.ofNullable(byAgent.get(agentId));
     }

@@ -121,6 +121,7 @@ public final class NativeRoutes {
                         .mount(router, ROOT + "/cluster"));
         router.get(ROOT + "/access")
                 .handler(new AccessRoute(parts.loop(), parts.visible().authority(), parts.gate())::handle);
+        new ExecRoutes(vertx, parts).mount(router, ROOT);
         new ExplainRoutes(parts.tickets()).mount(router, ROOT + "/explain");
         new AgentRoutes(vertx, parts.visible(), parts.tickets()).mount(router, ROOT);
         new MaintenanceRoutes(vertx, parts.visible(), parts.tickets()).mount(router, ROOT);

@@ -1,5 +1,7 @@
 package io.moorage.master.http;
 
+import io.moorage.link.ExecFrame;
+import io.moorage.master.exec.WebSocketTunnel;
 import io.moorage.master.identity.Door;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.trust.MasterTrust;
@@ -60,7 +62,7 @@ public final class Standby {
         client = vertx.createHttpClient(
                 options, new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)
-                .origin(this::toLeader)
+                .origin(context -> toLeader())
                 .addInterceptor(new ProxyInterceptor() {
                     @Override
                     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
@@ -80,7 +82,11 @@ public final class Standby {
             case REDIRECTED -> redirect(context, known.get());
             case FORWARDED -> {
                 context.request().pause(); // until there is a connection to the leader
-                proxy.handle(context.request());
+                if (context.normalizedPath().equals(ExecFrame.PATH)) {
+                    tunnel(context);
+                } else {
+                    proxy.handle(context.request());
+                }
             }
         }
     }
@@ -96,7 +102,16 @@ public final class Standby {
                 .end();
     }
 
-    private Future<HttpClientRequest> toLeader(ProxyContext context) {
+    private void tunnel(RoutingContext context) {
+        toLeader()
+                .compose(request -> WebSocketTunnel.open(context.request(), request.putHeader(FORWARDED, "1")))
+                .onFailure(error -> {
+                    context.request().resume();
+                    Answers.later(context.response(), "Cannot reach the leading master.");
+                });
+    }
+
+    private Future<HttpClientRequest> toLeader() {
         return leader.get()
                 .map(known -> HostAndPort.parseAuthority(known, -1))
                 .map(known -> client.request(

@@ -26,9 +26,7 @@ final class AclReader {
             "view_standalone_containers",
             "prune_images",
             "mark_resource_providers_gone",
-            "modify_resource_provider_configs",
-            "attach_containers_input",
-            "attach_containers_output");
+            "modify_resource_provider_configs");
 
     private static final List<String> IGNORED_SUFFIXES =
             List.of("_disks", "_containers", "_sessions", "_as_user", "_with_user", "_user");

@@ -35,6 +35,15 @@ public enum Action {
     DEACTIVATE_AGENT("agents", "deactivate_agents", "deactivate_agent"),
     REACTIVATE_AGENT("agents", "reactivate_agents", "reactivate_agent"),
     MARK_AGENT_GONE("agents", "mark_agents_gone"),
+    EXEC_TASK("users", "exec_tasks", "launch_nested_container_sessions_under_parent_with_user"),
+    LAUNCH_SESSION_AS_USER("users", "launch_nested_container_sessions_as_user"),
+    LAUNCH_NESTED_AS_USER("users", "launch_nested_containers_as_user"),
+    LAUNCH_NESTED("users", "launch_nested_containers_under_parent_with_user"),
+    ATTACH_INPUT("users", "attach_containers_input"),
+    ATTACH_OUTPUT("users", "attach_containers_output"),
+    WAIT_NESTED("users", "wait_nested_containers"),
+    KILL_NESTED("users", "kill_nested_containers"),
+    REMOVE_NESTED("users", "remove_nested_containers"),
 
     /** Ours: to change something through the routes of a plugin. */
     USE_PLUGIN("plugins", "use_plugins"),

@@ -121,6 +121,11 @@ public final class Authority {
         return caller.owner() || (!caller.confined() && acls.allowAll(Action.ACCESS_SANDBOX, caller.principal()));
     }
 
+    /** Returns why the caller may not run commands in a container; empty if it may. */
+    public Optional<String> execDenial(Caller caller, ExecPolicy.Container container) {
+        return ExecPolicy.denial(acls, caller, container);
+    }
+
     private Optional<FrameworkInfo> framework(FrameworkId id) {
         return loop.published().state().decided().framework(id).map(DecidedFramework::info);
     }

@@ -1,6 +1,7 @@
 package io.moorage.master.identity;
 
 import io.moorage.hosting.link.HostProtocol;
+import io.moorage.link.ExecFrame;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public record Door(String path, Kind kind, Optional<Action> needs) {
                             "/master/redirect"),
                     of(Kind.PUBLIC, "/moorage/v1/cluster/authority"),
                     of(Kind.LINK, "/moorage/v1/cluster/join", "/moorage/v1/cluster/renewal"),
-                    of(Kind.LINK, "/moorage/v1/agent", HostProtocol.PATH),
+                    of(Kind.LINK, "/moorage/v1/agent", HostProtocol.PATH, ExecFrame.PATH),
                     of(Kind.LINK, "/moorage/v1/agent/leader", "/moorage/v1/peer/*"),
                     needing(Action.GET_ENDPOINT, Kind.NATIVE, "/metrics"),
                     of(Kind.NATIVE, "/moorage/v1/*"),
@@ -141,6 +142,9 @@ public record Door(String path, Kind kind, Optional<Action> needs) {
     private Elsewhere elsewhere() {
         if (OF_PROCESS.contains(path)) {
             return Elsewhere.ANSWERED;
+        }
+        if (path.equals(ExecFrame.PATH)) {
+            return Elsewhere.FORWARDED;
         }
         if (TO_LEADER.contains(path)) {
             return Elsewhere.REDIRECTED;

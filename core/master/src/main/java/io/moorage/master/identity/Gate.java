@@ -218,6 +218,11 @@ public final class Gate {
                         && authority.manages(known.caller(), Optional.empty()));
     }
 
+    /** Returns false once the caller's token has expired or been revoked. */
+    public boolean stillValid(Caller caller) {
+        return caller.token().map(proofs::valid).orElse(true);
+    }
+
     /** Ends what is still being answered to tokens that are not valid any more. Once in a while. */
     public void endExpired() {
         open.endUnless(proofs::valid);

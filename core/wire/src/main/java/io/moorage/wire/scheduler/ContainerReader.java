@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Reads Mesos' {@code ContainerInfo}. Unsupported fields are rejected by name. */
 final class ContainerReader {
-    private static final List<String> UNSERVED_OF_CONTAINER = List.of("linux_info", "rlimit_info", "tty_info");
+    private static final List<String> UNSERVED_OF_CONTAINER = List.of("linux_info", "rlimit_info");
 
     private ContainerReader() {}
 

@@ -11,11 +11,13 @@ import io.moorage.api.SecretReference;
 import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TerminalSize;
 import io.moorage.api.Value.Scalar;
 import io.moorage.wire.DiscoveryMessages;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.ResourceMessages;
+import io.moorage.wire.TerminalMessages;
 import io.moorage.wire.WireException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -75,6 +77,7 @@ final class TaskMessages {
                             .filter(data -> task.has("executor"))
                             .orElse(Blob.EMPTY))
                     .secrets(secrets)
+                    .terminal(terminal(task))
                     .container(ContainerReader.read(task.message("container").map(TaskMessages::withoutShared)))
                     .sharedDirectories(sharedDirectories(task))
                     .healthChecks(task.message("health_check").map(CheckMessages::healthCheck).stream()
@@ -248,5 +251,16 @@ final class TaskMessages {
                 .flatMap(source -> source.message("sandbox_path"))
                 .filter(path -> path.text("type").filter("PARENT"::equals).isPresent())
                 .flatMap(path -> path.text("path"));
+    }
+
+    private static Optional<TerminalSize> terminal(Message task) {
+        var own = task.message("container").filter(container -> container.has("tty_info"));
+        var ofExecutor = task.message("executor").flatMap(executor -> executor.message("container"));
+        if (own.filter(container -> container.has("docker") || !task.has("command"))
+                        .isPresent()
+                || ofExecutor.filter(container -> container.has("tty_info")).isPresent()) {
+            throw unserved("'container.tty_info' with Docker or a custom executor", "Remove the field.");
+        }
+        return own.flatMap(container -> container.message("tty_info")).map(TerminalMessages::read);
     }
 }

@@ -82,6 +82,11 @@ public final class ExecutorApi {
         return container.withEnvironment(environment);
     }
 
+    /** Returns the executor's container if an Authorization header has its token. */
+    public Optional<ContainerId> caller(String authorization) {
+        return tokens.verify(authorization);
+    }
+
     public void send(ContainerId id, ExecutorEvent event) {
         Optional.ofNullable(streams.get(id)).ifPresent(stream -> stream.send(event));
     }

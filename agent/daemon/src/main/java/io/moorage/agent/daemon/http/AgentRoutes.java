@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.nested.ContainerCalls;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.endpoints.FileSteps;
 import io.moorage.endpoints.Jsonp;
@@ -9,6 +10,7 @@ import io.moorage.endpoints.OperatorCalls.Call;
 import io.moorage.endpoints.Page;
 import io.moorage.endpoints.ProcessCalls;
 import io.moorage.endpoints.Refused;
+import io.moorage.wire.Message;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireLimits;
 import io.vertx.core.Vertx;
@@ -50,6 +52,7 @@ public final class AgentRoutes {
     private final HostView host;
     private final Views all;
     private final CallerGate gate;
+    private final ContainerCalls containerCalls;
     private final Sandboxes sandboxes;
     private final LogPlace log;
     private final ProcessCalls process;
@@ -79,20 +82,22 @@ public final class AgentRoutes {
         void write(ClassicPages pages, ClassicJson out, Page page) throws IOException;
     }
 
-    private AgentRoutes(Vertx vertx, ThisAgent agent, HostView host, CallerGate gate) {
+    private AgentRoutes(Vertx vertx, ThisAgent agent, HostView host, CallerGate gate, ContainerCalls containerCalls) {
         this.vertx = vertx;
         this.workers = vertx.createSharedWorkerExecutor("agent-endpoints", WORKERS);
         this.agent = agent;
         this.host = host;
         this.gate = gate;
+        this.containerCalls = containerCalls;
         this.all = Views.of(agent, host);
         this.log = new LogPlace("slave", host.log().file());
         this.sandboxes = new Sandboxes(agent, log);
         this.process = new ProcessCalls(workers, "agent", sandboxes, host.log(), new Facts(agent));
     }
 
-    public static Router router(Vertx vertx, ThisAgent agent, HostView host, CallerGate gate) {
-        return new AgentRoutes(vertx, agent, host, gate).router();
+    public static Router router(
+            Vertx vertx, ThisAgent agent, HostView host, CallerGate gate, ContainerCalls containerCalls) {
+        return new AgentRoutes(vertx, agent, host, gate, containerCalls).router();
     }
 
     /** A path as routes are found by it: without the name of this process before it and slashes behind it, which it may have or not. */
@@ -238,20 +243,27 @@ public final class AgentRoutes {
         if (!mayCall(Access.of(context), call)) {
             FORBIDDEN.answer(context.response());
         } else if (call.streamed()) {
-            ContainerCalls.answer(call).answer(context.response());
+            containerCalls.handle(context, call);
         } else if (ProcessCalls.has(call.type())) {
             process.answer(context, call, (asked, answer) -> answer.answer(asked.response()));
         } else if (AgentAnswers.has(call.type())) {
-            var answers = views(context).answers();
+
             OperatorCalls.answer(
                             workers,
                             context,
                             call.encoding(),
-                            () -> Buffer.buffer(codec.encode(call.encoding(), answers.to(call.type()))))
+                            () -> Buffer.buffer(codec.encode(call.encoding(), read(context, call))))
                     .onFailure(context::fail);
         } else {
-            ContainerCalls.answer(call).answer(context.response());
+            containerCalls.handle(context, call);
         }
+    }
+
+    private Message read(RoutingContext context, Call call) {
+        var response = views(context).answers().to(call.type());
+        boolean nested = call.type().equals("GET_CONTAINERS")
+                && call.member().flatMap(member -> member.flag("show_nested")).orElse(false);
+        return nested ? containerCalls.withNested(response, Access.of(context)::sees) : response;
     }
 
     private static void broken(RoutingContext context) {

@@ -3,6 +3,8 @@ package io.moorage.agent.daemon.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.daemon.http.CallerGate.Said;
+import io.moorage.agent.daemon.nested.ContainerCalls;
+import io.moorage.agent.daemon.session.Sessions;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Resources;
@@ -56,8 +58,17 @@ class CallerGateTest {
                 TreeMap::new,
                 new TreeMap<>(),
                 framework -> true);
+        var sessions = new Sessions(
+                (config, pid, request) -> {
+                    throw new AssertionError("No container runs.");
+                },
+                id -> false);
         var router = AgentRoutes.router(
-                vertx, agent, HostView.blind(), new CallerGate(Optional.of(this::answer), () -> now));
+                vertx,
+                agent,
+                HostView.blind(),
+                new CallerGate(Optional.of(this::answer), () -> now),
+                new ContainerCalls(agent.image(), sessions, (authorization, call) -> Future.succeededFuture(403)));
         paths = router.getRoutes().stream()
                 .map(route -> route.getPath())
                 .filter(path -> path != null && !path.equals("/"))

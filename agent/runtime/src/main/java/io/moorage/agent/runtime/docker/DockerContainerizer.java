@@ -4,6 +4,7 @@ import com.github.dockerjava.api.model.Event;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.docker.DockerContainer.Stage;
+import io.moorage.agent.runtime.process.ExecMarker;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
@@ -11,7 +12,10 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.isolation.Isolator;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,6 +75,7 @@ public final class DockerContainerizer implements Containerizer {
 
     @Override
     public void recover(List<ContainerConfig> known, ContainerListener events) {
+        ExecMarker.killOrphans(known);
         turns.post(() -> {
             listener = events;
             known.forEach(each -> containers.put(each.containerId(), container(each, Stage.ADOPTING)));
@@ -373,5 +378,11 @@ public final class DockerContainerizer implements Containerizer {
     @Override
     public void grow(ContainerConfig grown, Runnable done) {
         work.grow(grown, ContainerLabels.name(config.owner(), grown.containerId()), done);
+    }
+
+    @Override
+    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        return new DockerExec(
+                engine, ContainerLabels.name(config.owner(), container.containerId()), container, pid, request);
     }
 }

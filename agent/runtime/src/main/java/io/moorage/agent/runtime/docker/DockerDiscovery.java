@@ -8,6 +8,9 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -155,5 +158,14 @@ public final class DockerDiscovery implements Containerizer {
     @Override
     public synchronized void grow(ContainerConfig grown, Runnable done) {
         runtime.ifPresentOrElse(docker -> docker.grow(grown, done), done);
+    }
+
+    @Override
+    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        DockerContainerizer docker;
+        synchronized (this) {
+            docker = runtime.orElseThrow(() -> new IOException("Docker is not available"));
+        }
+        return docker.exec(container, pid, request);
     }
 }

@@ -9,6 +9,7 @@ import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
@@ -35,6 +36,8 @@ public final class DockerEngine implements AutoCloseable {
 
     private final DockerHttpClient http;
     private final DockerClient client;
+    private final URI address;
+    private final boolean tls;
     private final Duration callDeadline;
     private final ScheduledThreadPoolExecutor watchdog;
 
@@ -43,6 +46,8 @@ public final class DockerEngine implements AutoCloseable {
         var builder = DefaultDockerClientConfig.createDefaultConfigBuilder();
         host.ifPresent(builder::withDockerHost);
         var config = builder.build();
+        address = config.getDockerHost();
+        tls = config.getSSLConfig() != null;
         http = new ZerodepDockerHttpClient.Builder()
                 .dockerHost(config.getDockerHost())
                 .sslConfig(config.getSSLConfig())
@@ -100,6 +105,14 @@ public final class DockerEngine implements AutoCloseable {
     private static String absent(String why) {
         return "Cannot reach a Docker engine (%s). To run tasks with an image, start Docker and give the agent's user access to its socket, or set DOCKER_HOST to its address."
                 .formatted(why);
+    }
+
+    /** Returns the address for a plain connection. */
+    URI address() throws IOException {
+        if (tls) {
+            throw new IOException("exec does not support a Docker engine behind TLS");
+        }
+        return address;
     }
 
     /** For streams, which end when they end. */

@@ -11,12 +11,19 @@ import java.util.Map;
  * @param ip the address that an isolator reported, or empty
  * @param watchers the isolators that prepared the container and may kill it; one that is installed later may not
  * @param caps the limits that extensions lowered, which also apply when an executor grows
+ * @param commandPrefix the wrapper of the task's command, which also wraps exec commands
  */
-record Checkpoint(Map<String, List<String>> units, String ip, List<String> watchers, TaskLimits caps) {
-    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE);
+record Checkpoint(
+        Map<String, List<String>> units,
+        String ip,
+        List<String> watchers,
+        TaskLimits caps,
+        List<String> commandPrefix) {
+    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE, List.of());
 
     Checkpoint {
         units = Map.copyOf(units);
         watchers = List.copyOf(watchers);
+        commandPrefix = List.copyOf(commandPrefix);
     }
 }

@@ -29,6 +29,7 @@ record CheckpointFiles(Path directory) {
         checkpoint.units().forEach((name, ids) -> properties.setProperty(UNITS + name, String.join(",", ids)));
         checkpoint.caps().cpuThousandths().ifPresent(cap -> properties.setProperty("cpuThousandths", cap.toString()));
         checkpoint.caps().memBytes().ifPresent(cap -> properties.setProperty("memBytes", cap.toString()));
+        properties.setProperty("commandPrefix", String.join("\0", checkpoint.commandPrefix()));
         var temporary = Files.createDirectories(directory).resolve(id.value() + ".tmp");
         try (var out = Files.newOutputStream(temporary)) {
             properties.store(out, null);
@@ -59,7 +60,13 @@ record CheckpointFiles(Path directory) {
         var caps = new TaskLimits(
                 Optional.ofNullable(properties.getProperty("cpuThousandths")).map(Long::valueOf),
                 Optional.ofNullable(properties.getProperty("memBytes")).map(Long::valueOf));
-        return new Checkpoint(units, properties.getProperty("ip", ""), list(properties, "watchers"), caps);
+        var prefix = properties.getProperty("commandPrefix", "");
+        return new Checkpoint(
+                units,
+                properties.getProperty("ip", ""),
+                list(properties, "watchers"),
+                caps,
+                prefix.isEmpty() ? List.of() : List.of(prefix.split("\0", -1)));
     }
 
     private static List<String> list(Properties properties, String key) {

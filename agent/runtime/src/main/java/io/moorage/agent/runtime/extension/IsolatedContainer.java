@@ -40,7 +40,7 @@ final class IsolatedContainer {
     private volatile Map<String, Number> usage = Map.of();
     private volatile long pid;
     private volatile boolean live;
-    private Checkpoint checkpoint = Checkpoint.EMPTY;
+    private volatile Checkpoint checkpoint = Checkpoint.EMPTY;
     private Optional<Limitation> violation = Optional.empty();
 
     IsolatedContainer(ContainerConfig config, ResourceInventory inventory, CheckpointFiles files) {
@@ -60,6 +60,10 @@ final class IsolatedContainer {
 
     Map<String, Number> usage() {
         return usage;
+    }
+
+    List<String> commandPrefix() {
+        return checkpoint.commandPrefix();
     }
 
     long pid() {

@@ -7,7 +7,10 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -203,5 +206,16 @@ final class IsolatingContainerizer implements Containerizer {
                 LOG.error("Internal error in the isolation of container '{}'. This is a bug.", id.value(), e);
             }
         }
+    }
+
+    @Override
+    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        var steps = containers.get(container.containerId());
+        if (steps == null || steps.container.pid() == 0) {
+            throw new IOException("the container is not running, or has not been recovered yet");
+        }
+        var argv = new ArrayList<>(steps.container.commandPrefix());
+        argv.addAll(request.argv());
+        return runtime.exec(container, pid, new ExecRequest(argv, request.environment(), request.terminal()));
     }
 }

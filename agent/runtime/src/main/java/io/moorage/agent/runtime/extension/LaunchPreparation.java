@@ -59,7 +59,8 @@ final class LaunchPreparation {
                 initial.assignments(),
                 ip,
                 watchers,
-                new TaskLimits(lowered(Limits::cpuThousandths), lowered(Limits::memBytes)));
+                new TaskLimits(lowered(Limits::cpuThousandths), lowered(Limits::memBytes)),
+                combined.commandPrefix());
     }
 
     private Optional<Long> lowered(Function<Limits, OptionalLong> limit) {

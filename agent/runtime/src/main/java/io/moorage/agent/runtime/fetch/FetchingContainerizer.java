@@ -8,6 +8,8 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -158,5 +160,10 @@ public final class FetchingContainerizer implements Containerizer {
     @Override
     public void grow(ContainerConfig grown, Runnable done) {
         runtime.grow(grown, done);
+    }
+
+    @Override
+    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        return runtime.exec(container, pid, request);
     }
 }

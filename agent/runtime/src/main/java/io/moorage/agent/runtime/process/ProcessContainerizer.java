@@ -4,6 +4,7 @@ import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.ExitStatus;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
+import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.process.ContainerEnding.FirstProcess;
@@ -14,8 +15,11 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limits;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +48,7 @@ public final class ProcessContainerizer implements Containerizer {
     private static final Duration CLOSING_MAX = Duration.ofSeconds(5);
 
     private final KeeperLink link;
+    private final HostUsers users;
     private final IsolatorChain isolators;
     private final ContainerStart containerStart;
     private final ContainerEnding ending;
@@ -69,6 +74,7 @@ public final class ProcessContainerizer implements Containerizer {
                 task -> turns.post(() -> taskStarted(task)),
                 task -> turns.post(() -> taskEnded(task)),
                 () -> turns.post(this::reconcile));
+        this.users = config.users();
         this.orders = new KeeperOrders(link);
         this.stops = new GracefulStops(this.isolators, orders);
         this.stopMarkers = new StopMarkers(config.keeperDirectory().resolve("stopping"));
@@ -93,6 +99,7 @@ public final class ProcessContainerizer implements Containerizer {
 
     @Override
     public void recover(List<ContainerConfig> known, ContainerListener events) {
+        ExecMarker.killOrphans(known);
         turns.post(() -> {
             listener = events;
             known.forEach(config -> containers.put(config.containerId(), new Container(config)));
@@ -420,5 +427,10 @@ public final class ProcessContainerizer implements Containerizer {
             }
             done.run();
         });
+    }
+
+    @Override
+    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
+        return new ProcessExec(container, pid, users.of(container.task()), request);
     }
 }

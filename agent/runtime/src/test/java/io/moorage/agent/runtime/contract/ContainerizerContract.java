@@ -12,6 +12,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
@@ -103,6 +104,40 @@ public abstract class ContainerizerContract {
 
         // then
         assertThat(events.exited(small.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
+    }
+
+    @Test
+    void shouldRunCommandsInARunningContainerAndLeaveNoProcess() throws IOException {
+        // given
+        var task = shell("sleep 600");
+        containerizer.launch(task);
+        long pid = events.started(task.containerId()).pid();
+        var left = "600." + pid;
+
+        // when
+        var piped = containerizer.exec(
+                task,
+                pid,
+                ExecResult.shell(
+                        "setsid sleep " + left + " >/dev/null 2>&1 & cat; echo e >&2; exit 3", Optional.empty()));
+        piped.write(new byte[] {0, -1, 10});
+        piped.closeInput();
+        var onTerminal = containerizer.exec(
+                task, pid, ExecResult.shell("read x; stty size </dev/tty", Optional.of(new TerminalSize(24, 80))));
+        onTerminal.resize(new TerminalSize(50, 132));
+        onTerminal.write(new byte[] {10});
+        var killed = containerizer.exec(task, pid, ExecResult.shell("exec sleep " + left + "1", Optional.empty()));
+        Await.until("the command runs", () -> Await.processes(left + "1").size() == 1);
+        var cgroups = Files.readString(Path.of("/proc/" + killed.pid() + "/cgroup"));
+        killed.signal(SIGKILL);
+
+        // then
+        assertThat(ExecResult.of(piped)).isEqualTo(new ExecResult("\0\377\n", "e\n", new ExitStatus.Exited(3)));
+        assertThat(ExecResult.of(onTerminal).stdout()).endsWith("50 132\r\n");
+        assertThat(ExecResult.of(killed).exit()).isEqualTo(new ExitStatus.Signalled(SIGKILL));
+        assertThat(Path.of("/proc/" + pid + "/cgroup")).hasContent(cgroups);
+        Await.until("no process is left", () -> Await.processes(left).isEmpty());
+        assertThat(events.of(task.containerId())).hasSize(1);
     }
 
     @Test

@@ -1,0 +1,173 @@
+package io.moorage.agent.runtime.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectExecResponse;
+import com.github.dockerjava.api.exception.DockerException;
+import io.moorage.agent.runtime.process.ExecMarker;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.TerminalSize;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ExecProcess;
+import io.moorage.api.containerizer.ExecRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A command in a Docker container. The engine cannot signal an exec, so a root agent on the engine's host does that
+ * itself, and any other agent runs a shell in the container.
+ */
+final class DockerExec implements ExecProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerExec.class);
+    private static final int SIGKILL = 9;
+    private static final Duration STATE_MAX = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final String SIGNAL_MARKED =
+            "cd /proc; for p in [0-9]*; do case $(cat $p/environ) in *\"$1\"*) kill -$2 $p;; esac; done";
+
+    private final DockerEngine engine;
+    private final String name;
+    private final ExecMarker marker;
+    private final String id;
+    private final ExecStream stream;
+    private final long pid;
+    private final boolean local;
+    private final Optional<ProcessHandle> handle;
+    private volatile int lastSignal;
+
+    DockerExec(DockerEngine engine, String name, ContainerConfig container, long containerPid, ExecRequest request)
+            throws IOException {
+        this.engine = engine;
+        this.name = name;
+        marker = ExecMarker.create(container);
+        var environment = marker.addTo(request.environment());
+        id = call(docker -> docker.execCreateCmd(name)
+                .withCmd(request.argv().toArray(String[]::new))
+                .withEnv(environment)
+                .withTty(request.terminal().isPresent())
+                .withAttachStdin(true)
+                .withAttachStdout(true)
+                .withAttachStderr(true)
+                .exec()
+                .getId());
+        stream = new ExecStream(engine.address(), id, request.terminal());
+        try {
+            var started = awaitState(state -> state.getPidLong() != 0 || state.getExitCodeLong() != null);
+            pid = started.getPidLong();
+            local = canSignal(containerPid, started.getContainerID());
+        } catch (IOException e) {
+            stream.close();
+            throw e;
+        }
+        handle = local && pid > 1 ? ProcessHandle.of(pid) : Optional.empty();
+        request.terminal().ifPresent(this::resize); // Older engines ignore the initial size.
+    }
+
+    private static boolean canSignal(long containerPid, String containerId) {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)
+                    && Files.readString(Path.of("/proc/" + containerPid + "/cgroup"))
+                            .contains(containerId);
+        } catch (IOException onAnotherHost) {
+            return false;
+        }
+    }
+
+    @Override
+    public long pid() {
+        return pid;
+    }
+
+    @Override
+    public ExitStatus await(Consumer<byte[]> stdout, Consumer<byte[]> stderr) {
+        // The engine resets the connection if the command leaves input unread.
+        attempt(() -> stream.copy(stdout, stderr));
+        try (stream) {
+            int code = awaitState(state -> state.getExitCodeLong() != null)
+                    .getExitCodeLong()
+                    .intValue();
+            return lastSignal != 0 && code == 128 + lastSignal
+                    ? new ExitStatus.Signalled(lastSignal)
+                    : new ExitStatus.Exited(code);
+        } catch (IOException e) {
+            LOG.info("Cannot get the exit code of a command in container '{}': {}", name, e.getMessage());
+            return new ExitStatus.Unknown();
+        } finally {
+            signal(SIGKILL);
+            if (local) {
+                marker.killRemaining(pid);
+            }
+        }
+    }
+
+    private InspectExecResponse awaitState(Predicate<InspectExecResponse> wanted) throws IOException {
+        long deadline = System.nanoTime() + STATE_MAX.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            var state = call(docker -> docker.inspectExecCmd(id).exec());
+            if (wanted.test(state)) {
+                return state;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        throw new IOException("timed out waiting for the Docker engine");
+    }
+
+    @Override
+    public void write(byte[] bytes) {
+        attempt(() -> stream.write(bytes));
+    }
+
+    @Override
+    public void closeInput() {
+        attempt(stream::closeInput);
+    }
+
+    @Override
+    public void resize(TerminalSize size) {
+        attempt(() -> engine.post("/exec/" + id + "/resize?h=" + size.rows() + "&w=" + size.columns(), ""));
+    }
+
+    @Override
+    public void signal(int signal) {
+        lastSignal = signal;
+        if (local) {
+            handle.ifPresent(command -> ExecMarker.signal(command, signal));
+            return;
+        }
+        attempt(() -> {
+            var shell = call(docker -> docker.execCreateCmd(name)
+                    .withCmd("/bin/sh", "-c", SIGNAL_MARKED, "signal", marker.id(), Integer.toString(signal))
+                    .exec());
+            engine.post("/exec/" + shell.getId() + "/start", "{\"Detach\":true}");
+        });
+    }
+
+    private <T> T call(Function<DockerClient, T> request) throws IOException {
+        try {
+            return engine.call(request);
+        } catch (EngineUnavailableException | DockerException e) {
+            throw new IOException("the Docker request failed: " + e.getMessage(), e);
+        }
+    }
+
+    private interface Operation {
+        void run() throws IOException, EngineUnavailableException;
+    }
+
+    /** Runs an operation that fails once the command has exited, which {@link #await} reports. */
+    private void attempt(Operation operation) {
+        try {
+            operation.run();
+        } catch (IOException | EngineUnavailableException e) {
+            LOG.debug("An operation on a command in container '{}' failed: {}", name, e.toString());
+        }
+    }
+}

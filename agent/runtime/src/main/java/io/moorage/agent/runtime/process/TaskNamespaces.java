@@ -1,0 +1,68 @@
+package io.moorage.agent.runtime.process;
+
+import io.moorage.agent.keeper.Descriptor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The namespaces and root directory of a task, held open so that the task cannot swap them after they are checked. */
+final class TaskNamespaces implements AutoCloseable {
+    static final Path SELF = Path.of("/proc/self");
+
+    /** The user namespace is last: a process cannot return from one, so the check also covers the others. */
+    private static final List<String> KINDS = List.of("mnt", "uts", "ipc", "net", "pid", "cgroup", "time", "user");
+
+    private final List<Descriptor> held = new ArrayList<>();
+    private final Map<String, Path> differing = new LinkedHashMap<>();
+
+    /** Opens those of a process and returns the exec prefix that enters them; empty if all are the agent's. */
+    List<String> enter(Path process, boolean asRoot) throws IOException {
+        var root = hold(process.resolve("root"));
+        for (var kind : KINDS) {
+            var own = SELF.resolve("ns/" + kind);
+            if (Files.exists(own)) {
+                var namespace = hold(process.resolve("ns/" + kind));
+                if (!Files.isSameFile(own, namespace)) {
+                    differing.put(kind.equals("mnt") ? "mount" : kind, namespace);
+                }
+            }
+        }
+        // Privileges are dropped by a program inside the namespaces, so the task must not control that program.
+        if (asRoot && differing.containsKey("user")) {
+            throw new IOException("the task has its own user namespace");
+        }
+        if (differing.containsKey("mount") || !Files.isSameFile(root, Path.of("/"))) {
+            if (!Files.isSameFile(root.resolve("usr/bin"), Path.of("/usr/bin"))) {
+                throw new IOException("the task has its own root file system");
+            }
+            differing.put("root", root);
+            differing.put("wd", root);
+        }
+        if (differing.isEmpty()) {
+            return List.of();
+        }
+        var prefix = new ArrayList<>(List.of("nsenter", "--preserve-credentials"));
+        differing.forEach((option, path) -> prefix.add("--" + option + "=" + path));
+        prefix.add("--");
+        return prefix;
+    }
+
+    /** Whether the command will be a child of nsenter instead of replacing it. */
+    boolean forks() {
+        return differing.containsKey("pid");
+    }
+
+    private Path hold(Path path) throws IOException {
+        held.add(Descriptor.open(path));
+        return held.getLast().path();
+    }
+
+    @Override
+    public void close() {
+        held.forEach(Descriptor::close);
+    }
+}

@@ -1,0 +1,150 @@
+package io.moorage.cli;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TerminalSize;
+import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.exec.ExecSocket;
+import io.moorage.cli.exec.ExecStreams;
+import io.moorage.cli.exec.LocalTerminal;
+import io.moorage.cli.service.Lookup;
+import io.moorage.cli.service.Services;
+import io.moorage.cli.service.Task;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "exec",
+        description = "Run a command in a running task and exit with its exit code.",
+        showEndOfOptionsDelimiterInUsageHelp = true,
+        footer = {"", "Example: moor exec -it web -- sh"})
+final class ExecVerb extends AskingVerb {
+    private static final TerminalSize SIZE_DEFAULT = new TerminalSize(24, 80);
+
+    @Parameters(
+            index = "0",
+            paramLabel = "ID",
+            description = "ID of a task, an app (its first running task) or a cron job (its latest run)")
+    private String id = "";
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "program and arguments")
+    private List<String> command = new ArrayList<>();
+
+    @Option(
+            names = {"-i", "--interactive"},
+            description = "pass standard input to the command")
+    private boolean interactive;
+
+    @Option(
+            names = {"-t", "--tty"},
+            description = "run the command on a terminal")
+    private boolean tty;
+
+    @Option(
+            names = {"-e", "--env"},
+            paramLabel = "NAME=VALUE",
+            description = "set an environment variable")
+    private Map<String, String> environment = new TreeMap<>();
+
+    private int commandExitCode;
+
+    ExecVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    ExitCode run() throws InterruptedException {
+        var terminal = tty ? LocalTerminal.find() : Optional.<LocalTerminal>empty();
+        var request = request(terminal);
+        var master = master();
+        var raw = terminal.filter(local -> interactive);
+        var input = Optional.of(interactive ? System.in : InputStream.nullInputStream())
+                .filter(in -> interactive || !tty);
+        try (var socket = new ExecSocket(master, task(new Services(master)), request)) {
+            raw.ifPresent(LocalTerminal::enterRawMode);
+            commandExitCode = new ExecStreams(socket, input, terminal)
+                    .run(surroundings().out(), surroundings().err());
+            return ExitCode.OK;
+        } finally {
+            raw.ifPresent(LocalTerminal::restore);
+        }
+    }
+
+    @Override
+    int processExitCode(ExitCode result) {
+        return commandExitCode;
+    }
+
+    private ExecRequest request(Optional<LocalTerminal> terminal) {
+        var variables = new TreeMap<>(environment);
+        if (tty) {
+            variables.putIfAbsent("TERM", surroundings().variable("TERM").orElse("xterm"));
+        }
+        try {
+            return new ExecRequest(
+                    command,
+                    variables,
+                    tty ? Optional.of(terminal.flatMap(LocalTerminal::size).orElse(SIZE_DEFAULT)) : Optional.empty());
+        } catch (IllegalArgumentException e) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor exec'.",
+                    String.valueOf(e.getMessage()),
+                    "Example: moor exec web -- ls -l");
+        }
+    }
+
+    private TaskKey task(Services services) {
+        return switch (new Lookup(services).find(id)) {
+            case Lookup.Target.ATask found ->
+                key(services.frameworkId(), found.task().id());
+            case Lookup.Target.AnotherTask found ->
+                key(found.task().frameworkId(), found.task().id());
+            case Lookup.Target.AnApp found ->
+                key(services.frameworkId(), firstRunning(services, found.app().id()));
+            case Lookup.Target.AJob found ->
+                key(
+                        found.job().frameworkId(),
+                        found.job()
+                                .newestRun()
+                                .orElseThrow(() -> noTask("The job has not run yet."))
+                                .taskId());
+            case Lookup.Target.ABatch found -> throw noTask("It is a batch job; specify one of its tasks.");
+        };
+    }
+
+    private String firstRunning(Services services, String appId) {
+        var running = services.tasks().stream()
+                .filter(task -> task.appId().equals(appId)
+                        && task.json().path("state").asText().equals("TASK_RUNNING"))
+                .map(Task::id)
+                .sorted()
+                .toList();
+        if (running.isEmpty()) {
+            throw noTask("The app has no running task.");
+        }
+        if (running.size() > 1) {
+            warn("'%s' has %d running tasks; using '%s'.".formatted(appId, running.size(), running.getFirst()));
+        }
+        return running.getFirst();
+    }
+
+    private FailedException noTask(String cause) {
+        return FailedException.refused(
+                "Cannot run the command in '%s'.".formatted(id), cause, "List running tasks with 'moor ps --tasks'.");
+    }
+
+    private static TaskKey key(String frameworkId, String taskId) {
+        return new TaskKey(new FrameworkId(frameworkId), new TaskId(taskId));
+    }
+}

@@ -1,0 +1,55 @@
+package io.moorage.master.identity;
+
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.PluginId;
+import io.moorage.api.Role;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides who may run commands in a container, for {@code moor exec} and for the agents' container calls alike. */
+public final class ExecPolicy {
+    /** Any command in a task can do all of these, so each one that has rules must allow it. */
+    private static final Set<Action> MESOS_ACTIONS = EnumSet.range(Action.LAUNCH_SESSION_AS_USER, Action.REMOVE_NESTED);
+
+    private ExecPolicy() {}
+
+    /**
+     * The container to enter.
+     *
+     * @param plugin present if the framework is a plugin
+     * @param role the role that holds its resources, if known
+     * @param user the user that its command specifies; empty counts as root
+     */
+    public record Container(FrameworkInfo framework, Optional<PluginId> plugin, Optional<Role> role, String user) {}
+
+    /** Returns why the caller is denied. Besides {@code exec_tasks}, it must be able to view and launch such a task. */
+    static Optional<String> denial(Acls acls, Caller caller, Container container) {
+        if (caller.owner()) {
+            return Optional.empty();
+        }
+        if (caller.readOnly()
+                || !caller.within(container.framework())
+                || !container.role().map(caller::within).orElse(true)) {
+            return Optional.of("the token is read-only or restricted to other roles");
+        }
+        var user = container.user().isEmpty() ? "root" : container.user();
+        var needed = new EnumMap<Action, String>(Action.class);
+        needed.put(Action.EXEC_TASK, user);
+        MESOS_ACTIONS.stream().filter(acls.rules()::containsKey).forEach(action -> needed.put(action, user));
+        Stream.of(Action.VIEW_FRAMEWORK, Action.VIEW_TASK, Action.ACCESS_SANDBOX)
+                .forEach(action -> needed.put(action, container.framework().user()));
+        container
+                .plugin()
+                .ifPresentOrElse(
+                        plugin -> needed.put(Action.USE_PLUGIN, plugin.value()),
+                        () -> needed.put(Action.RUN_TASK, user));
+        return needed.entrySet().stream()
+                .filter(need -> !acls.allow(need.getKey(), caller.principal(), Optional.of(need.getValue())))
+                .findFirst()
+                .map(need ->
+                        "the '%s' ACLs deny it".formatted(need.getKey().keys().getFirst()));
+    }
+}
