@@ -21,17 +21,11 @@ import java.util.Optional;
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
 final class CronScheduler extends TurnScheduler {
     private static final Logger LOG = System.getLogger(CronScheduler.class.getName());
-    /** Chronos' own name for it, and its default. */
-    private static final String RETRY_MILLIS = "failure_retry";
-
-    private static final String RETRY_MILLIS_DEFAULT = "60000";
 
     private final CronEngine engine;
     private final Api api;
 
-    CronScheduler(Start start, FrameworkInfo framework) {
-        var retryAfter =
-                Duration.ofMillis(Long.parseLong(start.config().getOrDefault(RETRY_MILLIS, RETRY_MILLIS_DEFAULT)));
+    CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter) {
         engine = new CronEngine(StateLoader.load(start.state(), start.now()), retryAfter, framework);
         api = new Api(engine, start.config());
         engine.state()

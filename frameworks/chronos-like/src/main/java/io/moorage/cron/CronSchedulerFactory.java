@@ -5,14 +5,38 @@ import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.settings.Configurable;
+import io.moorage.api.settings.Setting;
+import io.moorage.api.settings.Settings;
 import io.moorage.cron.http.Api;
 import io.moorage.workload.TurnScheduler;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.pf4j.Extension;
 
 /** The extension by which the host finds this framework. */
 @Extension
-public final class CronSchedulerFactory implements SchedulerFactory {
+public final class CronSchedulerFactory implements SchedulerFactory, Configurable {
+    private static final long RETRY_MILLIS_DEFAULT = 60_000;
+
+    /** The name and default are those of Chronos' flag. */
+    private static final Setting<Long> RETRY_MILLIS = Setting.integer(
+                    "failure_retry", "milliseconds before a failed attempt is retried", 0, Integer.MAX_VALUE)
+            .withDefault(String.valueOf(RETRY_MILLIS_DEFAULT));
+
+    private long retryMillis = RETRY_MILLIS_DEFAULT;
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(RETRY_MILLIS);
+    }
+
+    @Override
+    public void configure(Settings settings) {
+        retryMillis = settings.get(RETRY_MILLIS);
+    }
+
     @Override
     public SchedulerDescription describe() {
         return TurnScheduler.describe("chronos", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES));
@@ -20,6 +44,6 @@ public final class CronSchedulerFactory implements SchedulerFactory {
 
     @Override
     public Scheduler create(Start start) {
-        return new CronScheduler(start, describe().framework());
+        return new CronScheduler(start, describe().framework(), Duration.ofMillis(retryMillis));
     }
 }
