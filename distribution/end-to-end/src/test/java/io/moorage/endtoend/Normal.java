@@ -29,7 +29,7 @@ final class Normal {
                 Pattern.compile(
                         "\"(timestamp|nanoseconds|executor_pid|[a-z_]*_time(?:_seconds)?|master/uptime_secs)\":[0-9]*[1-9][0-9.E]*"),
                 "\"$1\":1"),
-        new Rule(Pattern.compile("(\\{[A-Z]+_DIR\\}|/tmp|/work|/root)[^\"]*"), "PATH"),
+        new Rule(Pattern.compile("(\\{[A-Z]+_DIR\\}|/tmp|/work|/root)[^\"\\\\]*"), "PATH"),
         new Rule(Pattern.compile("localhost|127\\.0\\.0\\.1|(?<=\")" + Pattern.quote(hostname()) + "(?=\")"), "HOST"),
         new Rule(Pattern.compile("HOST:[0-9]+"), "HOST:1"),
         new Rule(Pattern.compile("\"port\":(\"?)[0-9]+"), "\"port\":$11"),

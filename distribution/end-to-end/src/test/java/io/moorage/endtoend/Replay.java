@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks a running master and its agents what recorded ones were asked, in the same order. What the recorded master had given names itself is asked for
@@ -72,6 +74,18 @@ final class Replay implements AutoCloseable {
         comparison = new StreamComparison(normal, differences);
     }
 
+    /** Replaces text in all later requests. */
+    void substitute(String recorded, String replacement) {
+        ours.put(recorded, replacement);
+    }
+
+    /** Waits until the stream that an exchange opened has this many events. */
+    void awaitEvents(Exchange opened, int count) {
+        var stream = Objects.requireNonNull(streams.get(opened));
+        stream.await(() -> Optional.of(true).filter(done -> stream.events().size() >= count))
+                .orElseThrow();
+    }
+
     void run(List<Exchange> exchanges) {
         run(exchanges, Map.of());
     }
@@ -105,6 +119,10 @@ final class Replay implements AutoCloseable {
     }
 
     private void exchange(Exchange exchange) {
+        if (exchange.path().endsWith("/executor")) {
+            // An executor chooses the UUIDs of its statuses.
+            STATUS.matcher(exchange.request().text()).results().forEach(uuid -> ours.put(uuid.group(1), uuid.group(1)));
+        }
         var encoding = encoding(exchange.request().header("content-type"));
         var body = body(exchange, encoding);
         if (new String(body, StandardCharsets.ISO_8859_1).contains("\"uuid\":\"\"")) {
@@ -319,11 +337,14 @@ final class Replay implements AutoCloseable {
     }
 
     private void opened(Exchange exchange, HttpResponse<InputStream> answer) {
-        boolean scheduler = exchange.path().contains("scheduler");
+        var api = Stream.of("scheduler", "executor")
+                .filter(exchange.path()::contains)
+                .findFirst()
+                .orElse("master");
         var stream = new ReplayedStream(
                 answer.body(),
                 encoding(answer.headers().firstValue("content-type").orElse("")),
-                Schema.mesosV1().message(scheduler ? "scheduler.Event" : "master.Event"),
+                Schema.mesosV1().message(api + ".Event"),
                 status -> saidAgain(exchange, status));
         streams.put(exchange, stream);
         var streamId = exchange.answer().header("mesos-stream-id");

@@ -108,23 +108,6 @@ class ReplayTest {
         assertThat(differences.problems()).isEmpty();
     }
 
-    @Test
-    @Tag("full")
-    @Tag("replay")
-    void shouldRunExecutorsAsMesosDid(@TempDir Path home) throws IOException {
-        // given
-        var differences = new Differences();
-
-        // when
-        try (var cluster = new ReplayedCluster(home)) {
-            new Scenario("scheduler-07-launch-group", List.of(Kind.BIG), Map.of()).replay(cluster, differences);
-            new Scenario("scheduler-12-custom-executor", List.of(Kind.BIG), Map.of()).replay(cluster, differences);
-        }
-
-        // then
-        assertThat(differences.unlisted()).isEmpty();
-    }
-
     private static void replayOperators(ReplayedCluster cluster, Differences differences) {
         cluster.have(List.of(Kind.BIG));
         try (var replay = new Replay(cluster, differences)) {

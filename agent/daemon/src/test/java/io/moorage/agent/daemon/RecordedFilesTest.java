@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sandboxes of tasks that are over, with the files that those of a real Mesos agent had, are read by the requests that were sent to that. Answers are the same byte
- * for byte, where the recorded ids, paths and length of stdout stand for ours, and times, owners and the sizes of folders and outputs for any. Not replayed: the
- * sandbox of an executor with a group of tasks, of which there is none yet.
+ * for byte, where the recorded ids, paths and length of stdout stand for ours, and times, owners and the sizes of folders and outputs for any. Task groups are
+ * covered by ExecutorReplayTest.
  */
 class RecordedFilesTest {
     private static final String RECORDED_WORK = "{WORK_DIR}/agent1";

@@ -53,6 +53,7 @@ final class ContainerConfigs {
         environment.put("MESOS_DIRECTORY", container.sandbox());
         environment.put("MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD", duration(timeouts.gracePeriod(info)));
         environment.put("MESOS_HTTP_COMMAND_EXECUTOR", "0");
+        environment.put("LIBPROCESS_IP", turn.ip());
         environment.put("LIBPROCESS_PORT", "0");
         environment.put("MESOS_CHECKPOINT", checkpoint ? "1" : "0");
         if (checkpoint) {
@@ -102,6 +103,7 @@ final class ContainerConfigs {
         var environment = environment(turn, frameworkId, task, sandbox);
         environment.putIfAbsent(
                 "MESOS_EXECUTOR_ID", executor.info().executorId().value());
+        executor.terms().role().ifPresent(role -> environment.putIfAbsent("MESOS_ALLOCATION_ROLE", role.value()));
         // The address in a private network is not known before the launch.
         if (Stream.of(executor.info().container(), task.container())
                 .flatMap(Optional::stream)
