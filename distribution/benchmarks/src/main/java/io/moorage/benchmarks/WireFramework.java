@@ -174,7 +174,7 @@ final class WireFramework implements AutoCloseable {
             int ahead = tasks - toLaunch - running.size();
             int now = Math.min(toLaunch, AHEAD_MAX - ahead);
             if (now >= Math.min(toLaunch, TASKS_PER_OFFER)) {
-                toLaunch -= accept(now, Optional.empty());
+                toLaunch -= accept(now);
             }
             var status = nextStatus();
             if (status.isPresent()) {
@@ -191,8 +191,12 @@ final class WireFramework implements AutoCloseable {
         while (finished.size() < tasks) {
             int left = (int) (last - launched);
             int now = Math.min(left, IN_EXECUTOR_MAX - (tasks - left - finished.size()));
-            if (now >= Math.min(left, IN_EXECUTOR_MAX / 4)) {
-                accept(now, Optional.of(executor));
+            if (now > 0
+                    && now >= Math.min(left, IN_EXECUTOR_MAX / 4)
+                    && spare.values().stream().mapToInt(WireFramework::room).sum() > now) {
+                // Freed resources return in many small offers, all of the same agent.
+                accept(List.copyOf(spare.values()), now, Optional.of(executor));
+                spare.clear();
             }
             var status = nextStatus();
             var state = status.flatMap(update -> update.text("state")).orElse("TASK_RUNNING");
@@ -253,13 +257,13 @@ final class WireFramework implements AutoCloseable {
     }
 
     /** As many as there is room for; returns how many. */
-    private int accept(int tasks, Optional<Message> executor) throws IOException {
+    private int accept(int tasks) throws IOException {
         int accepted = 0;
         for (var offers = spare.values().iterator(); offers.hasNext() && accepted < tasks; ) {
             var offer = offers.next();
             int now = Math.min(TASKS_PER_OFFER, Math.min(tasks - accepted, room(offer)));
             if (now > 0) {
-                accept(offer, now, executor);
+                accept(List.of(offer), now, Optional.empty());
                 accepted += now;
                 offers.remove();
             }
@@ -311,16 +315,19 @@ final class WireFramework implements AutoCloseable {
         return (int) (cpus / CPUS);
     }
 
-    private void accept(Message offer, int tasks, Optional<Message> executor) throws IOException {
+    private void accept(List<Message> offers, int tasks, Optional<Message> executor) throws IOException {
         var infos = new ArrayList<Message>();
         for (int i = 0; i < tasks; i++) {
-            infos.add(task("t" + launched++, offer.message("agent_id").orElseThrow(), executor));
+            infos.add(
+                    task("t" + launched++, offers.getFirst().message("agent_id").orElseThrow(), executor));
         }
         call(
                 "ACCEPT",
                 "accept",
                 builder("scheduler.Call.Accept")
-                        .set("offer_ids", List.of(offer.message("id").orElseThrow()))
+                        .set(
+                                "offer_ids",
+                                offers.stream().map(offer -> id(offer, "id")).toList())
                         .set(
                                 "filters",
                                 builder("Filters").set("refuse_seconds", 0.0).build())

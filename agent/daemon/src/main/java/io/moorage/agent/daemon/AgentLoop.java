@@ -154,7 +154,7 @@ final class AgentLoop implements AutoCloseable {
 
     private void handle(List<AgentInput> group) throws JournalException {
         var records = new ArrayList<JournalRecord>();
-        var orders = new ArrayList<AgentOutput>();
+        var orders = new OutputBatch();
         for (var input : group) {
             Instant now = clock.instant();
             for (var output : engine.handle(input, now, entropy.getAsLong())) {
@@ -167,7 +167,7 @@ final class AgentLoop implements AutoCloseable {
         }
         journal.append(records);
         image = engine.image();
-        for (var order : orders) {
+        for (var order : orders.finish()) {
             if (order instanceof AgentOutput.Stop stop) {
                 ended.complete(stop.sentence());
                 return;

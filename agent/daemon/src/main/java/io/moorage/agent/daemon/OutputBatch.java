@@ -1,0 +1,67 @@
+package io.moorage.agent.daemon;
+
+import io.moorage.agent.engine.AgentOutput;
+import io.moorage.api.ExecutorReport;
+import io.moorage.api.TaskKey;
+import io.moorage.link.LinkProtocol;
+import io.moorage.link.ToMaster;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects the engine's outputs for one group of inputs, and merges consecutive status updates into one message: each
+ * message costs a system call at both ends and a turn of the master.
+ */
+final class OutputBatch {
+    private static final long PAYLOAD_BYTES_MAX = LinkProtocol.FRAME_BYTES_MAX / 4;
+
+    private final List<AgentOutput> outputs = new ArrayList<>();
+    private final Map<TaskKey, ToMaster.StatusUpdate> updates = new LinkedHashMap<>();
+    private long linkId;
+    private long payloadBytes;
+
+    void add(AgentOutput output) {
+        if (output instanceof AgentOutput.Send send && send.message() instanceof ToMaster.StatusUpdates message) {
+            message.updates().forEach(update -> add(send.linkId(), update));
+            return;
+        }
+        if (output instanceof AgentOutput.Send
+                || output instanceof AgentOutput.CloseLink
+                || output instanceof AgentOutput.Stop) {
+            flush();
+        }
+        outputs.add(output);
+    }
+
+    /** A repeated status replaces its first copy, because it carries the task's latest state. */
+    private void add(long link, ToMaster.StatusUpdate update) {
+        var key = new TaskKey(update.frameworkId(), update.status().taskId());
+        var earlier = updates.get(key);
+        if (link != linkId
+                || updates.size() == LinkProtocol.UPDATES_MAX
+                || payloadBytes > PAYLOAD_BYTES_MAX
+                || (earlier != null && !earlier.status().equals(update.status()))) {
+            flush();
+        }
+        linkId = link;
+        updates.put(key, update);
+        payloadBytes +=
+                update.status().executor().map(ExecutorReport::sizeBytes).orElse(0L);
+    }
+
+    /** Returns the outputs. Messages to the master keep their order. */
+    List<AgentOutput> finish() {
+        flush();
+        return outputs;
+    }
+
+    private void flush() {
+        if (!updates.isEmpty()) {
+            outputs.add(new AgentOutput.Send(linkId, new ToMaster.StatusUpdates(List.copyOf(updates.values()))));
+            updates.clear();
+            payloadBytes = 0;
+        }
+    }
+}
