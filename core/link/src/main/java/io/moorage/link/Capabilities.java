@@ -24,8 +24,8 @@ public final class Capabilities {
             "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
-    public static final SortedSet<String> AGENT =
-            sorted(Set.of(ADVERTISED, "exec", "executors", "health-checks", "networks", "task-groups"));
+    public static final SortedSet<String> AGENT = sorted(
+            Set.of(ADVERTISED, "exec", "executors", "health-checks", "networks", "process-volumes", "task-groups"));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

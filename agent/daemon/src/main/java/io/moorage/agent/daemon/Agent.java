@@ -226,6 +226,7 @@ public final class Agent implements AutoCloseable {
         });
         loop.start(new AgentInput.Started(bootId));
         runtimes.subscribe(states -> offer(new AgentInput.RuntimesChanged(states)));
+        runtimes.subscribeResources(settings.resources(), total -> offer(new AgentInput.ResourcesChanged(total)));
         link.start();
         old.start();
         disk.start();

@@ -1,6 +1,7 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.Blob;
+import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.link.ToAgent;
@@ -86,6 +87,7 @@ public final class AgentEngine {
                     streams.stop();
                 }
             }
+            case AgentInput.ResourcesChanged changed -> resourcesChanged(turn, changed.total());
             case AgentInput.Unregister() -> leaving.unregister(turn, session);
             case AgentInput.Deadline() -> deadline(turn);
         }
@@ -135,6 +137,29 @@ public final class AgentEngine {
         leaving.resume(turn);
     }
 
+    private void resourcesChanged(Turn turn, Resources total) {
+        if (!total.equals(turn.image().resources())) {
+            turn.journal(new JournalRecord.ResourcesStated(turn.image().agentVersion() + 1, total));
+            reportResources(turn);
+        }
+    }
+
+    /** A reservation outlives a failed unit. When it is released, the master still counts that unit. */
+    private void converted(Turn turn, Resources converted) {
+        boolean missingUnits =
+                !turn.image().resources().contains(turn.image().converted().configured());
+        conversions.said(turn, session, converted);
+        if (session.registered() && missingUnits) {
+            reportResources(turn);
+        }
+    }
+
+    private void reportResources(Turn turn) {
+        if (session.advertiseResources(turn)) {
+            streams.stop();
+        }
+    }
+
     private void linkOpened(Turn turn, long linkId) {
         streams.stop();
         session.open(turn, linkId);
@@ -164,7 +189,7 @@ public final class AgentEngine {
                 }
             }
             case ToAgent.Refused refused -> refused(turn, refused);
-            case ToAgent.Converted converted -> conversions.said(turn, session, converted.converted());
+            case ToAgent.Converted converted -> converted(turn, converted.converted());
             case ToAgent.Drain drain -> leaving.drain(turn, drain);
             case ToAgent.MarkedGone gone -> leaving.markedGone(turn, session, gone);
             case ToAgent.Launch launch -> launches.launch(turn, session, launch);

@@ -3,6 +3,7 @@ package io.moorage.agent.engine;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
+import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.ToAgent;
@@ -53,6 +54,9 @@ public sealed interface AgentInput {
             runtimes = List.copyOf(runtimes);
         }
     }
+
+    /** The agent's total resources, including those that plugins detect. */
+    record ResourcesChanged(Resources total) implements AgentInput {}
 
     /** The instant of {@link AgentEngine#nextDeadline} has come. */
     record Deadline() implements AgentInput {}

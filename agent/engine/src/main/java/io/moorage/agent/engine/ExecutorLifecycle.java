@@ -70,7 +70,12 @@ final class ExecutorLifecycle {
                 executor.ifPresentOrElse(
                         known -> known.started(turn, started),
                         () -> turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL)));
-            case ContainerEvent.Exited exited -> terminated(turn, id, exited.exit(), exited.message(), true);
+            case ContainerEvent.Exited exited -> {
+                exited.reason()
+                        .ifPresent(reason ->
+                                violations.putIfAbsent(id, new Termination.Violation(reason, exited.message())));
+                terminated(turn, id, exited.exit(), exited.message(), true);
+            }
             case ContainerEvent.Failed failed ->
                 terminated(turn, id, new ExitStatus.Unknown(), failed.sentence(), false);
         }

@@ -45,6 +45,16 @@ final class Session {
         return outdated;
     }
 
+    /** Returns whether the link was closed: a master receives the resources only when the agent registers. */
+    boolean advertiseResources(Turn turn) {
+        info = info.with(turn.image().resources());
+        boolean outdated = phase == Phase.LISTED || phase == Phase.REGISTERED;
+        if (outdated) {
+            close(turn, "Registering again because the agent's resources changed to %s.".formatted(info.resources()));
+        }
+        return outdated;
+    }
+
     boolean registered() {
         return phase == Phase.REGISTERED;
     }

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.extension;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Resource;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /** The detected resources, the containers that hold their units, and the resulting total. Thread-safe; never blocks. */
 final class ResourceInventory {
     /** A container's units. An executor keeps them after the task that requested them has terminated. */
-    private record Holding(List<String> units, long requested) {}
+    private record Holding(List<String> units, long requested, boolean executor) {}
 
     private final Map<String, Detection> detections = new TreeMap<>();
     private final Set<String> withUnits = new HashSet<>();
@@ -77,11 +78,23 @@ final class ResourceInventory {
                 .toList();
     }
 
+    synchronized boolean heldByExecutor(String name) {
+        return holders(name).anyMatch(Holding::executor);
+    }
+
     /** Records a container's units, or a change in the number that it requests. */
     synchronized void assign(ContainerConfig config, String name, List<String> units) {
         long requested = config.task().resources().flattened().thousandths(name) / 1000;
         holdings.computeIfAbsent(name, absent -> new HashMap<>())
-                .put(config.containerId(), new Holding(units, Math.min(requested, units.size())));
+                .put(
+                        config.containerId(),
+                        new Holding(
+                                units,
+                                Math.min(requested, units.size()),
+                                config.task()
+                                        .executor()
+                                        .filter(ExecutorInfo::custom)
+                                        .isPresent()));
         publish();
     }
 

@@ -2,15 +2,20 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Validates a container's requests and assigns its units. Thread-safe; blocks. */
 final class UnitAssigner {
+    private static final Duration EXECUTOR_EXIT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
     private final ResourceInventory inventory;
     private final Map<String, ReentrantLock> choosing = new ConcurrentHashMap<>();
 
@@ -53,9 +58,16 @@ final class UnitAssigner {
     }
 
     private List<String> choose(ContainerConfig config, GuardedExtension type, long count) throws ExtensionException {
+        long deadline = System.nanoTime() + EXECUTOR_EXIT_TIMEOUT.toNanos();
         var lock = choosing.computeIfAbsent(type.name(), name -> new ReentrantLock(true));
         lock.lock();
         try {
+            // The master offers a task's units again at once, but its custom executor takes a moment to exit.
+            while (inventory.heldByExecutor(type.name())
+                    && inventory.free(type.name()).size() < count
+                    && System.nanoTime() - deadline < 0) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
             var free = inventory.free(type.name());
             if (free.size() < count) {
                 throw new ExtensionException("the task requests %d of resource '%s', but only %d healthy units are free"

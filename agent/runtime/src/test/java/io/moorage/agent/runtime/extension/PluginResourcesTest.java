@@ -3,7 +3,10 @@ package io.moorage.agent.runtime.extension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.contract.Await;
+import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfoBuilder;
@@ -184,6 +187,20 @@ class PluginResourcesTest {
 
         assertThat(agent.events.exited(id).message()).contains("cannot receive more units of 'seats'");
         assertThat(total).isEqualTo(amount(3));
+    }
+
+    @Test
+    void shouldWaitForUnitsOfExitingExecutor() {
+        var executor = ExecutorInfo.process(new ExecutorId("e"), Resources.NONE, CommandInfo.shell(":", Map.of()));
+        var first = agent.launch(task(3).executor(Optional.of(executor)));
+        agent.events.started(first);
+        var next = agent.launch(task(1));
+        running(0);
+
+        kill(first);
+
+        agent.events.started(next);
+        assertThat(seats.bound.get(next)).containsExactly("0");
     }
 
     @Test
