@@ -7,10 +7,12 @@ import io.moorage.cli.client.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -146,6 +148,26 @@ class RunEndToEndTest {
                 "the explanation",
                 () -> up.terminal().run("explain", id).output().contains("offers 0 fpga, but the task needs 2"));
         assertThat(up.terminal().run("describe", id).output()).contains("1 gpus, 2 fpga");
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @Tag("scenarios")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "service|id: executor-a, backoffSeconds: 300, executor: ./run-once-executor.py, cmd",
+                "cron|name: executor-b, schedule: R1//PT1H, executor: python3 run-once-executor.py, command",
+                "batch|id: executor-c, array: 1, executor: ./run-once-executor.py, command"
+            })
+    void shouldFetchRunAndShutDownACustomExecutor(String kind, String fields) throws Exception {
+        var executor = Path.of("src/test/resources/run-once-executor.py").toAbsolutePath();
+        var result = up.home().resolve(kind);
+
+        run("{%s: touch %s, cpus: 0.1, uris: [%s]}".formatted(fields, result, executor), "--detach");
+
+        up.await("the shutdown", () -> Files.exists(up.home().resolve(kind + ".shutdown")));
+        assertThat(result).exists();
     }
 
     private Answer get(String path) {

@@ -93,6 +93,22 @@ class JobsAndBatchesTest extends PageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldShowGpusAndCustomResources() throws IOException {
+        var needs = ",\"gpus\":1,\"resources\":{\"fpga\":2}";
+        up.post("{\"id\":\"needs\",\"cmd\":\"x\"" + needs + "}");
+        up.post("/moorage/v1/batch", "{\"id\":\"needs\",\"tasks\":[\"x\"]" + needs + "}");
+        createJob("needs", YEARLY + ",\"command\":\"x\"" + needs);
+
+        for (var path : List.of("services", "services/%2Fneeds", "jobs/needs", "batches/needs")) {
+            page.navigate(up.url() + "/#/" + path);
+            page.reload();
+            assertThat(page.getByText("1 gpus, 2 fpga")).isVisible();
+        }
+    }
+
+    @Test
     void shouldRunAJobAgainWhoseSlotsAreOver() throws IOException {
         // given a job whose only slot has passed
         createJob("once", EVERY_SECOND.replace("R//", "R1//") + ",\"command\":\"true\"");

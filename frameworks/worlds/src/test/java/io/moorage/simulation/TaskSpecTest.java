@@ -87,6 +87,11 @@ class TaskSpecTest {
         var field = api.syntax("'user'", "'runAsUser'");
         assertThat(launch(api, field + ":'nobody'").command().user()).contains("nobody");
         assertThat(launch(api, field + ":'root'").command().user().orElse("")).isEqualTo(api.syntax("root", ""));
+
+        var docker = "{'image':'i','parameters':[{'key':'user','value':'root'}]}";
+        var task = launch(api, field + ":'nobody','container':" + api.syntax("{'docker':" + docker + "}", docker));
+        assertThat(task.container().orElseThrow().parameters())
+                .containsExactly(new ContainerInfo.Parameter("user", "nobody"));
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +94,12 @@ public final class TaskBuilder {
                     ? Optional.empty()
                     : Optional.of(ContainerInfo.process(container.volumes(), networks, mappings));
         }
+        var parameters = new ArrayList<>(container.parameters());
+        // As in Mesos, Docker ignores the user of a command.
+        spec.user().ifPresent(user -> {
+            parameters.removeIf(parameter -> parameter.key().equals("user"));
+            parameters.add(new ContainerInfo.Parameter("user", user));
+        });
         return Optional.of(new ContainerInfo(
                 container.image(),
                 spec.network().mode() == NetworkSpec.Mode.HOST
@@ -100,7 +107,7 @@ public final class TaskBuilder {
                         : ContainerInfo.Network.BRIDGE,
                 mappings,
                 container.volumes(),
-                container.parameters(),
+                parameters,
                 container.forcePullImage(),
                 container.privileged(),
                 networks));
