@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +170,30 @@ class RunEndToEndTest {
 
         up.await("the shutdown", () -> Files.exists(up.home().resolve(kind + ".shutdown")));
         assertThat(result).exists();
+    }
+
+    @ParameterizedTest
+    @Tag("root")
+    @Tag("full")
+    @Tag("scenarios")
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "switching users needs root")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "service|id: user-a, backoffSeconds: 300, user: nobody, cmd",
+                "cron|name: user-b, schedule: R1//PT1H, runAsUser: nobody, command",
+                "batch|id: user-c, array: 1, user: nobody, command"
+            })
+    void shouldWriteToAHostVolumeAsTheUser(String kind, String fields) throws Exception {
+        var volume = Files.createDirectory(up.home().resolve(kind + "-volume"));
+        Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwx--x--x"));
+        Files.setPosixFilePermissions(volume, PosixFilePermissions.fromString("rwxrwxrwx"));
+        var container = "{type: MESOS, volumes: [{hostPath: %s, containerPath: data}]}".formatted(volume);
+
+        run("{%s: touch data/file, cpus: 0.1, container: %s}".formatted(fields, container), "--detach");
+
+        up.await("the file", () -> Files.exists(volume.resolve("file")));
+        assertThat(Files.getOwner(volume.resolve("file")).getName()).isEqualTo("nobody");
     }
 
     private Answer get(String path) {

@@ -9,6 +9,7 @@ import io.moorage.cron.schedule.ScheduleReader;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.ExecutorSpec;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,9 +54,9 @@ public final class JobReader {
             job.invalid("Field 'dataProcessingJobType' is not supported yet. Remove it.");
         }
         var spec = new CronSpecReader().read(job);
-        if (spec.command().line().isBlank()
-                && spec.image().isEmpty()
-                && spec.executor().isEmpty()) {
+        boolean hasData = spec.executor().orElse(null) instanceof ExecutorSpec.WithData executor
+                && !executor.data().isEmpty();
+        if (spec.command().line().isBlank() && spec.image().isEmpty() && !hasData) {
             job.invalidAt("command", "Must not be empty.");
         }
         long seconds = job.integer("maxCompletionTime", 0, 0, JobLimits.SECONDS_MAX);

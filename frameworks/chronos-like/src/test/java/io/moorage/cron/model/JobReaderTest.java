@@ -105,6 +105,7 @@ class JobReaderTest {
                 "'retries':1001 | Field 'retries' must be an integer from 0 to 1000",
                 "'shell':'perhaps' | Field 'shell' must be true or false",
                 "'command':'' | Field 'command' must not be empty",
+                "'command':'','executor':'x' | Field 'command' must not be empty",
                 "'command':{} | Field 'command' must be a string",
                 "'command':'http://x/y' | fetching commands is not supported yet",
                 "'uris':['http://x/y'],'fetch':[{'uri':'http://x/z'}] | Fields 'fetch' and 'uris' conflict",
