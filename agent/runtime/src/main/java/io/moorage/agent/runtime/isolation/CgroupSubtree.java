@@ -62,7 +62,7 @@ record CgroupSubtree(Path root) {
                     "cgroup '%s' has type '%s' until its container or unit is restarted".formatted(root, type));
         }
         var leaf = Files.createDirectories(root.resolve(LEAF));
-        var cause = "they keep forking";
+        var cause = "some are outside the agent's pid namespace, or keep forking";
         for (int pass = 0; pass < MOVE_PASSES_MAX; pass++) {
             var pids = Files.readAllLines(root.resolve(PROCESSES));
             if (pids.isEmpty()) {
