@@ -106,7 +106,7 @@ async function fetchAll(): Promise<void> {
   dirty = false;
   try {
     const [state, grid, { plugins }, apps] = await Promise.all([
-      call<State>('GET', '/moorage/v1/state'),
+      call<State>('GET', '/moorage/v1/state?partial=true'),
       call<Grid>('GET', '/moorage/v1/grid'),
       call<{ plugins: Plugin[] }>('GET', '/moorage/v1/plugins'),
       fetchApps(),

@@ -73,7 +73,7 @@ final class DoctorVerb extends AskingVerb {
             bad("ready", missing(ready));
         }
         masters(Json.elements(master.get("/moorage/v1/masters").json().path("masters")));
-        agents(Json.elements(master.get("/moorage/v1/state").json().path("agents")));
+        agents(Json.elements(master.get("/moorage/v1/state?partial=true").json().path("agents")));
         grid(master.get("/moorage/v1/grid").json());
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {

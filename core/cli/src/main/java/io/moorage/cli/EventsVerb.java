@@ -48,7 +48,7 @@ final class EventsVerb extends AskingVerb {
 
     /** The oldest position that the master may still have; if it has not, it says so by a reset and goes on from now. */
     private static String sinceItLeads(MasterClient master) {
-        return master.get("/moorage/v1/state").json().path("term").asLong() + "-0";
+        return master.get("/moorage/v1/state?partial=true").json().path("term").asLong() + "-0";
     }
 
     private void print(EventStream.Event event) {

@@ -2,12 +2,13 @@ package io.moorage.grid;
 
 import io.moorage.codec.CodecException;
 import io.moorage.engine.state.ClusterAppliers;
-import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.PageAppliers;
 import io.moorage.engine.state.StatePage;
+import io.moorage.engine.turn.Turn;
 import io.moorage.grid.GridPort.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,10 +35,23 @@ public final class FollowerCopy {
     private boolean fromOldest;
     private long loads;
     private long reloads;
+    private long readAttempt = -1;
+    private long stalledAttempt = -1;
 
     /** Hears what the copy comes to. */
     public interface Listener {
-        void changed(Copy copy);
+        /** Called by the two methods below, for a listener that needs only the state. */
+        default void changed(Copy copy) {}
+
+        /** The copy was replaced from pages, so turns may have been skipped. */
+        default void loaded(Copy copy, List<byte[]> attachments) throws CodecException {
+            changed(copy);
+        }
+
+        /** These turns, which have no effects, led from the previous copy to this one. */
+        default void applied(Copy copy, List<Turn> turns) {
+            changed(copy);
+        }
 
         /** What the grid holds cannot be read by this release: nothing more comes until another term is followed. */
         void broken(String sentence);
@@ -68,6 +82,23 @@ public final class FollowerCopy {
     public void stop() {
         following = false;
         attempt++;
+    }
+
+    /** Stops following and releases the copy. */
+    public void discard() {
+        stop();
+        copy = Optional.empty();
+    }
+
+    /**
+     * Reports that the leader is ahead. If the same read was already waiting at the previous report, its entries may be
+     * lost, so the manifest is read again.
+     */
+    public void behind() {
+        if (attempt == readAttempt && attempt == stalledAttempt) {
+            lookAgain();
+        }
+        stalledAttempt = attempt;
     }
 
     public Optional<Copy> copy() {
@@ -132,7 +163,7 @@ public final class FollowerCopy {
             }
             try {
                 loads++;
-                become(new Copy(term, manifest.sequence(), manifest.command(), assemble(found)));
+                assemble(manifest, found);
                 tail(manifest);
             } catch (CodecException e) {
                 broken(e);
@@ -140,12 +171,19 @@ public final class FollowerCopy {
         });
     }
 
-    private static ClusterState assemble(Map<String, byte[]> found) throws CodecException {
+    private void assemble(Manifest manifest, Map<String, byte[]> found) throws CodecException {
         var pages = new ArrayList<StatePage>();
-        for (var bytes : found.values()) {
-            pages.add(Manifest.PAGES.decode(bytes));
+        var attachments = new ArrayList<byte[]>();
+        for (var page : found.entrySet()) {
+            if (page.getKey().startsWith(term + "/" + Manifest.ATTACHED)) {
+                attachments.add(page.getValue());
+            } else {
+                pages.add(Manifest.PAGES.decode(page.getValue()));
+            }
         }
-        return PageAppliers.assemble(pages);
+        var loaded = new Copy(term, manifest.sequence(), manifest.command(), PageAppliers.assemble(pages));
+        copy = Optional.of(loaded);
+        listener.loaded(loaded, attachments);
     }
 
     /** Where a manifest says first; if that led nowhere and no newer one is there, from the oldest entry. */
@@ -157,6 +195,7 @@ public final class FollowerCopy {
 
     private void read(long from) {
         long mine = ++attempt;
+        readAttempt = mine;
         port.read(term, from, result -> {
             if (mine == attempt) {
                 take(from, result);
@@ -205,20 +244,20 @@ public final class FollowerCopy {
             return false;
         }
         var state = has.state();
+        var turns = new ArrayList<Turn>();
         for (var turn : entry.turns()) {
             if (turn.number() > has.sequence()) {
-                for (var change : turn.changes()) {
+                var changes = turn.changes();
+                for (var change : changes) {
                     state = ClusterAppliers.apply(state, change);
                 }
+                turns.add(new Turn(turn.number(), changes, List.of(), state));
             }
         }
-        become(new Copy(term, entry.through(), entry.command(), state));
-        return true;
-    }
-
-    private void become(Copy next) {
+        var next = new Copy(term, entry.through(), entry.command(), state);
         copy = Optional.of(next);
-        listener.changed(next);
+        listener.applied(next, turns);
+        return true;
     }
 
     private void broken(CodecException e) {

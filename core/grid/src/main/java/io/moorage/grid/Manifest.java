@@ -20,6 +20,9 @@ record Manifest(long sequence, long command, long gridPosition, Map<String, Long
     static final VersionedCodec<Manifest> CODEC = new VersionedCodec<>("The grid page manifest", 1, Manifest.class);
     static final VersionedCodec<StatePage> PAGES = new VersionedCodec<>("A grid page", 3, StatePage.class);
 
+    /** Starts the page name of an {@link Attachment}. */
+    static final String ATTACHED = "attached/";
+
     Manifest {
         pages = Collections.unmodifiableMap(new HashMap<>(pages));
     }

@@ -20,7 +20,8 @@ final class PageWriter {
 
     private final GridPort port;
     private final long term;
-    private Map<String, StatePage> pages = Map.of();
+    private final Attachment.Source attachments;
+    private Map<String, Attachment> pages = Map.of();
     private Manifest manifest = new Manifest(0, 0, -1, Map.of());
     private final Set<String> superseded = new HashSet<>();
     private boolean busy;
@@ -29,7 +30,21 @@ final class PageWriter {
     /** The state after one turn. */
     record Cut(long sequence, long command, long gridPosition, ClusterState state) {}
 
-    PageWriter(GridPort port, long term) {
+    /** Lets pages of the state be compared and written like attachments. */
+    private record OfState(StatePage page) implements Attachment {
+        @Override
+        public String name() {
+            return page.name();
+        }
+
+        @Override
+        public byte[] encode() {
+            return Manifest.PAGES.encode(page);
+        }
+    }
+
+    PageWriter(GridPort port, long term, Attachment.Source attachments) {
+        this.attachments = attachments;
         this.port = port;
         this.term = term;
     }
@@ -46,22 +61,27 @@ final class PageWriter {
     /** The next cut has every page, for some of those that are in place may not be there any more. */
     void rewriteAll() {
         rewrite = true;
+        pages = Map.of();
     }
 
     void write(Cut cut, Consumer<Boolean> done) {
         busy = true;
         boolean all = rewrite;
         rewrite = false;
-        var next = PageAppliers.pagesOf(cut.state());
+        var next = new LinkedHashMap<String, Attachment>();
+        PageAppliers.pagesOf(cut.state()).forEach((name, page) -> next.put(name, new OfState(page)));
+        attachments
+                .of(new Copy(term, cut.sequence(), cut.command(), cut.state()))
+                .forEach(page -> next.put(Manifest.ATTACHED + page.name(), page));
         var places = new HashMap<String, Long>();
-        var changed = new ArrayDeque<StatePage>();
+        var changed = new ArrayDeque<Map.Entry<String, Attachment>>();
         next.forEach((name, page) -> {
             var before = manifest.pages().get(name);
             if (!all && before != null && page.equals(pages.get(name))) {
                 places.put(name, before);
             } else {
                 places.put(name, cut.sequence());
-                changed.add(page);
+                changed.add(Map.entry(name, page));
                 // Until the manifest is in place nobody knows whether this attempt counts.
                 superseded.add(Manifest.key(term, name, cut.sequence()));
             }
@@ -76,7 +96,7 @@ final class PageWriter {
         });
     }
 
-    private void writePages(ArrayDeque<StatePage> left, long sequence, Consumer<Boolean> done) {
+    private void writePages(ArrayDeque<Map.Entry<String, Attachment>> left, long sequence, Consumer<Boolean> done) {
         if (left.isEmpty()) {
             done.accept(true);
             return;
@@ -84,8 +104,8 @@ final class PageWriter {
         var some = new LinkedHashMap<String, byte[]>();
         for (int bytes = 0; !left.isEmpty() && bytes < WRITE_BYTES; ) {
             var page = left.remove();
-            var encoded = Manifest.PAGES.encode(page);
-            some.put(Manifest.key(term, page.name(), sequence), encoded);
+            var encoded = page.getValue().encode();
+            some.put(Manifest.key(term, page.getKey(), sequence), encoded);
             bytes += encoded.length;
         }
         port.setPages(some, written -> {
@@ -97,7 +117,7 @@ final class PageWriter {
         });
     }
 
-    private void writeManifest(Manifest following, Map<String, StatePage> next, Consumer<Boolean> done) {
+    private void writeManifest(Manifest following, Map<String, Attachment> next, Consumer<Boolean> done) {
         port.setPages(Map.of(Manifest.key(term), Manifest.CODEC.encode(following)), written -> {
             if (written) {
                 superseded.addAll(manifest.keys(term));

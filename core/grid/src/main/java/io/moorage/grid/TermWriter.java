@@ -11,8 +11,8 @@ import java.util.OptionalLong;
  * readers of the ring cannot go on. One thread only.
  */
 public final class TermWriter {
-    /** How long the rings of earlier terms stay for streams that read them. */
-    static final Duration OLD_TERMS_STAY = Duration.ofMinutes(10);
+    /** How long the rings and pages of earlier terms stay, for standbys that still read them. */
+    static final Duration OLD_TERMS_STAY = Duration.ofSeconds(30);
 
     private static final Duration PAGES_RETRY = Duration.ofSeconds(1);
 
@@ -39,13 +39,24 @@ public final class TermWriter {
      * @param commandBefore the last command of the registry before the leadership's own
      */
     public TermWriter(GridPort port, long term, RingBounds bounds, long commandBefore, Optional<Released> before) {
+        this(port, term, bounds, commandBefore, before, Attachment.Source.NONE);
+    }
+
+    /** Begins to write a term whose pages have attachments. */
+    public TermWriter(
+            GridPort port,
+            long term,
+            RingBounds bounds,
+            long commandBefore,
+            Optional<Released> before,
+            Attachment.Source attachments) {
         this.port = port;
         this.term = term;
         this.bounds = bounds;
         this.commandBefore = commandBefore;
         long after = before.map(released -> released.turn().number()).orElse(0L);
         ring = new RingWriter(port, term, bounds, after, commandBefore, this::gap);
-        pages = new PageWriter(port, term);
+        pages = new PageWriter(port, term, attachments);
         newestWhole = before.filter(Released::whole);
         port.terms(terms ->
                 terms.stream().filter(old -> old < term).forEach(old -> port.after(OLD_TERMS_STAY, () -> forget(old))));
@@ -140,6 +151,9 @@ public final class TermWriter {
     public void close() {
         closed = true;
         ring.close();
+        // The port's listeners keep this writer reachable, so release the state.
+        newestWhole = Optional.empty();
+        pages.rewriteAll();
     }
 
     public long term() {

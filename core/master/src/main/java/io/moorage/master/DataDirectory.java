@@ -34,6 +34,8 @@ final class DataDirectory implements AutoCloseable {
     private final Path dir;
     private final FileChannel pid;
     private final List<HeldPort> ports = new ArrayList<>();
+    private int http;
+    private int registry;
 
     private DataDirectory(Path dir, FileChannel pid) {
         this.dir = dir;
@@ -132,8 +134,14 @@ final class DataDirectory implements AutoCloseable {
         port.close();
     }
 
-    /** A grid of 0 is none, or none yet. */
-    synchronized void writePorts(int http, int registry, int grid) throws IOException {
+    synchronized void writePorts(int httpPort, int registryPort) throws IOException {
+        http = httpPort;
+        registry = registryPort;
+        writeGridPort(0);
+    }
+
+    /** A port of 0 means no grid, or none yet. */
+    synchronized void writeGridPort(int grid) throws IOException {
         var temporary = dir.resolve("ports.json.tmp");
         var more = grid == 0 ? "" : ",\"grid\":" + grid;
         Files.writeString(temporary, "{\"http\":%d,\"registry\":%d%s}%n".formatted(http, registry, more));

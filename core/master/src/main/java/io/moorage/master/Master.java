@@ -14,16 +14,11 @@ import io.moorage.engine.registry.Registry;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.engine.turn.Released;
-import io.moorage.grid.GridMember;
-import io.moorage.grid.hazelcast.GridConfig;
-import io.moorage.grid.hazelcast.HazelcastGrid;
 import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
-import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.http.AuditLog;
-import io.moorage.master.http.EventRing;
 import io.moorage.master.http.ForeignNames;
 import io.moorage.master.http.HttpEndpoint;
 import io.moorage.master.http.LeaderRoute;
@@ -79,11 +74,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,8 +103,7 @@ public final class Master implements AutoCloseable {
     private final Optional<MasterTrust> trust;
     private final PendingResponses responses;
     private final PendingTickets tickets;
-    private final EventRing events;
-    private final MasterGrid grid;
+    private final StateReplication replication;
     private final PluginHost plugins;
     private final HostLinks hosts;
     private final FrameworkStreams streams;
@@ -127,7 +119,6 @@ public final class Master implements AutoCloseable {
     private volatile List<Route> routes = List.of();
     private volatile Instant elected = Instant.EPOCH;
     private Optional<AuditLog> audit = Optional.empty();
-    private Optional<HeldPort> heldForGrid = Optional.empty();
 
     /** Makes the registry; tests make another. */
     interface RegistryMaker {
@@ -261,9 +252,7 @@ public final class Master implements AutoCloseable {
         this.tokens = tokens;
         this.trust = trust;
         tickets = new PendingTickets(vertx, loop, authority, limits.commitTimeout());
-        events = new EventRing(limits.eventTurnsMax(), limits.eventChangesMax());
-        grid = new MasterGrid(
-                config.gridPort() == 0 ? Optional.empty() : Optional.of(this::startMember), limits.ring());
+
         var pluginConfig = new PluginHostConfig(
                 data.plugins(),
                 data.unpacked(),
@@ -279,6 +268,7 @@ public final class Master implements AutoCloseable {
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
         chronicle = new Chronicle(operators::tell);
+        replication = new StateReplication(vertx, config, data, loop, peers, chronicle);
         allocator.ifPresent(plugins::allocates);
 
         readiness = new Readiness(loop, plugins, agents, config.needsAgent(), this::otherLeader);
@@ -346,8 +336,9 @@ public final class Master implements AutoCloseable {
                 trust.map(Enrolment::new),
                 plugins,
                 hosts,
-                events,
-                grid,
+                replication.events(),
+                replication.grid(),
+                replication.reads(),
                 responses,
                 tickets,
                 readiness,
@@ -365,6 +356,7 @@ public final class Master implements AutoCloseable {
         var desk = new OrderDesk(loop, tickets, auditLog, authority);
         new ClassicRoutes(vertx, loop, visible, desk, described, chronicle).mount(router);
         new OperatorRoutes(vertx, loop, visible, desk, described, chronicle, operators, log).mount(router);
+        replication.mount(router);
         routes = router.getRoutes();
         port = HttpEndpoint.open(vertx, config.http(), router, trust).port();
         streams.listening(
@@ -372,8 +364,8 @@ public final class Master implements AutoCloseable {
         hosts.listening(
                 "%s:%d".formatted(config.http().localHost(), port),
                 trust.isPresent() ? data.writeAuthority(trust.get()) : "");
-        data.writePorts(port, registryPort, 0);
-        ready.thenRun(grid::start);
+        data.writePorts(port, registryPort);
+        replication.start(ready);
     }
 
     /** As {@code HOST:PORT}. */
@@ -409,28 +401,6 @@ public final class Master implements AutoCloseable {
                 loop.statistics(),
                 loop::depth,
                 operators::size);
-    }
-
-    /** On the grid's thread. */
-    private GridMember startMember(ScheduledExecutorService thread, Consumer<String> onEnd) throws IOException {
-        heldForGrid.ifPresent(data::giveBack);
-        var held = data.holdPort(config.gridPort(), "grid");
-        heldForGrid = Optional.of(held);
-        var cluster = loop.published()
-                .epoch()
-                .map(epoch -> epoch.clusterId().value())
-                .orElseThrow(() -> new IOException("The grid starts when this master becomes the leader."));
-        var member = HazelcastGrid.start(
-                new GridConfig(
-                        "moorage-" + cluster,
-                        "127.0.0.1",
-                        held.number(),
-                        List.of(),
-                        config.limits().ring().entriesMax()),
-                thread,
-                onEnd);
-        data.writePorts(port, registryPort, held.number());
-        return member;
     }
 
     private void startRegistry() {
@@ -502,7 +472,7 @@ public final class Master implements AutoCloseable {
         membership.handOver();
         plugins.close();
         allocator.ifPresent(AllocatorHost::close);
-        grid.close();
+        replication.grid().close();
         registry.close();
         try {
             vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -529,14 +499,11 @@ public final class Master implements AutoCloseable {
 
     /** Where the loop's decisions go. */
     private final class Outlet implements LoopOutlet {
-        private long commandBefore;
 
         @Override
         public void began(Epoch epoch) {
             elected = Instant.now();
-            events.began(epoch);
-            chronicle.began();
-            commandBefore = registry.status().appliedIndex();
+            replication.began(epoch, registry.status().appliedIndex());
             agents.began(epoch);
             plugins.began(epoch, image.decided());
         }
@@ -586,9 +553,7 @@ public final class Master implements AutoCloseable {
 
         @Override
         public void released(Epoch epoch, Released released) {
-            grid.released(epoch.term(), commandBefore, released);
-            events.released(released.turn());
-            chronicle.released(released.turn(), Instant.now());
+            replication.released(epoch, released);
             plugins.released(loop.published());
             checkReady();
         }

@@ -47,6 +47,8 @@ class EveryRouteTest {
             // These need a certificate if the cluster has a secret.
             "/moorage/v1/agent/leader",
             "/moorage/v1/peer/cluster",
+            "/moorage/v1/peer/grid",
+            "/moorage/v1/peer/position",
             "/moorage/v1/peer/x",
             // Its ticket comes from an authorized request.
             ExecFrame.PATH,

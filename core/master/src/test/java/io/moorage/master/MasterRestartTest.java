@@ -10,6 +10,8 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.master.http.HttpConfig;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,6 +121,54 @@ class MasterRestartTest {
             master.awaitReady();
             assertThat(master.get("/moorage/v1/ready").statusCode()).isEqualTo(200);
             agent.close();
+        }
+    }
+
+    @Test
+    void shouldListNoTasksUntilEveryAgentIsBack(@TempDir Path data) throws IOException {
+        // given
+        var framework = new TaskLauncher("survivor");
+        var config = RunningMaster.config(data, framework.plugins()).withLimits(MasterConfig.Limits.DEFAULT);
+        FakeAgent agent;
+        try (var master = RunningMaster.start(config)) {
+            agent = framework.runOn(master);
+        }
+
+        // when
+        try (var master = RunningMaster.start(config)) {
+            // then
+            var paths = List.of(
+                    "/state",
+                    "/master/state.json",
+                    "/state-summary",
+                    "/tasks",
+                    "/frameworks",
+                    "/slaves",
+                    "/roles",
+                    "/moorage/v1/state",
+                    "/moorage/v1/agents",
+                    "/moorage/v1/quota");
+            for (var path : paths) {
+                var response = master.get(path);
+                assertThat(response.statusCode()).as(path).isEqualTo(503);
+                assertThat(response.body()).contains("host-1");
+                assertThat(master.get(path + "?partial=true").statusCode())
+                        .as(path)
+                        .isEqualTo(200);
+            }
+            for (var call : List.of("GET_STATE", "GET_TASKS", "GET_EXECUTORS", "SUBSCRIBE")) {
+                var request = HttpRequest.newBuilder(master.uri("/api/v1"))
+                        .header("content-type", "application/json")
+                        .POST(BodyPublishers.ofString("{\"type\":\"" + call + "\"}"));
+                assertThat(master.send(request).statusCode()).as(call).isEqualTo(503);
+            }
+            assertThat(master.get("/moorage/v1/weights").statusCode()).isEqualTo(200);
+            assertThat(master.get("/metrics").body()).contains("moorage_agents_unknown 1");
+
+            var back = agent.redial(master.port());
+            assertThat(paths).allMatch(path -> master.get(path).statusCode() == 200);
+            assertThat(master.get("/tasks").body()).contains("survivor");
+            back.close();
         }
     }
 }

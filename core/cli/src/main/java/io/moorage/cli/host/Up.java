@@ -241,13 +241,13 @@ public final class Up implements AutoCloseable {
     private boolean isDown(Agent agent) {
         return agent.image()
                 .agentId()
-                .map(id -> client().get("/moorage/v1/agents" + MasterClient.path(id.value())))
+                .map(id -> client().get("/moorage/v1/agents" + MasterClient.path(id.value()) + "?partial=true"))
                 .filter(answer -> answer.json().path("standing").asText().equals("DOWN"))
                 .isPresent();
     }
 
     private List<JsonNode> connectedAgents() {
-        JsonNode state = client().get("/moorage/v1/state").json();
+        JsonNode state = client().get("/moorage/v1/state?partial=true").json();
         return Json.elements(state.path("agents")).stream()
                 .filter(agent -> agent.path("connected").asBoolean())
                 .toList();

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 public final class Agents {
     private static final String ROOT = "/moorage/v1/agents";
 
+    /** Operators must be able to find and remove an agent that a restarted master is waiting for. */
+    private static final String PARTIAL = "?partial=true";
+
     private final MasterClient master;
 
     public Agents(MasterClient master) {
@@ -20,13 +23,13 @@ public final class Agents {
     }
 
     public JsonNode all() {
-        return master.get(ROOT)
+        return master.get(ROOT + PARTIAL)
                 .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
     }
 
     public JsonNode one(String id) {
-        return master.get(ROOT + MasterClient.path(id))
+        return master.get(ROOT + MasterClient.path(id) + PARTIAL)
                 .orFail("Cannot show agent '%s'.".formatted(id), "List the agents with 'moor agents'.")
                 .json();
     }

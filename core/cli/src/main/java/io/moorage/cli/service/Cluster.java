@@ -60,10 +60,10 @@ public record Cluster(List<Agent> agents) {
     }
 
     public static Cluster read(MasterClient master) {
-        Answer state = master.get("/moorage/v1/state")
+        Answer state = master.get("/moorage/v1/state?partial=true")
                 .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
         var kinds = new HashMap<String, Resources>();
-        Answer known = master.get("/moorage/v1/agents");
+        Answer known = master.get("/moorage/v1/agents?partial=true");
         if (known.ok()) {
             Json.elements(known.json().path("agents")).stream()
                     .filter(agent -> agent.has("resourcesByKind"))

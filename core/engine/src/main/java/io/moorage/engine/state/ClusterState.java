@@ -48,4 +48,11 @@ public record ClusterState(Decided decided, Live live) {
                 .flatMap(page -> page.agents().values().stream())
                 .toList();
     }
+
+    /** Returns the awaited agents whose tasks are unknown. While there are any, a list of tasks is incomplete. */
+    public List<AgentId> unknownAgents() {
+        return live.awaited().keySet().stream()
+                .filter(id -> agent(id).isEmpty())
+                .toList();
+    }
 }

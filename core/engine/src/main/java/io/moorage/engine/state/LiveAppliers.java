@@ -136,7 +136,7 @@ public final class LiveAppliers {
         draft.agent(change.agentId(), agent -> agent.disconnectedAt = Optional.of(change.at()));
     }
 
-    private static void agentRemoved(LiveDraft draft, AgentId agentId) {
+    static void agentRemoved(LiveDraft draft, AgentId agentId) {
         draft.findAgent(agentId).ifPresent(agent -> {
             agent.tasks().keySet().forEach(task -> taskForgotten(draft, new TaskForgotten(task, agentId)));
             agent.executors().keySet().forEach(executor -> executorRemoved(draft, agentId, executor));
@@ -195,10 +195,12 @@ public final class LiveAppliers {
             if (!task.latest().terminal()) {
                 draft.release(agent, task);
             }
-            draft.framework(
-                    task.key().frameworkId(),
-                    framework ->
-                            framework.tasks = framework.tasks.minus(task.key().taskId()));
+            draft.framework(task.key().frameworkId(), framework -> {
+                // The framework may have reused the id on another agent.
+                if (change.agentId().equals(framework.tasks.get(task.key().taskId()))) {
+                    framework.tasks = framework.tasks.minus(task.key().taskId());
+                }
+            });
             return Optional.empty();
         });
     }

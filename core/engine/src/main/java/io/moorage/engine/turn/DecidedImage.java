@@ -24,6 +24,7 @@ public final class DecidedImage implements CommittedImage {
     private final ChangeCodec codec;
     private volatile Decided decided = Decided.EMPTY;
     private volatile long appliedIndex;
+    private volatile long appliedTerm;
 
     public DecidedImage(ChangeCodec codec) {
         this.codec = codec;
@@ -37,11 +38,17 @@ public final class DecidedImage implements CommittedImage {
         return appliedIndex;
     }
 
+    /** The term of the last applied command; 0 if there is none besides the snapshot. */
+    public long appliedTerm() {
+        return appliedTerm;
+    }
+
     @Override
     public void apply(long index, Epoch epoch, byte[] command) {
         try {
             decided = replay(decided, command);
             appliedIndex = index;
+            appliedTerm = epoch.term();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read registry command %d: %s".formatted(index, e.getMessage()), e);
         }
@@ -71,6 +78,7 @@ public final class DecidedImage implements CommittedImage {
     public void clear() {
         decided = Decided.EMPTY;
         appliedIndex = 0;
+        appliedTerm = 0;
     }
 
     /** The changes that make this image from an empty one. */

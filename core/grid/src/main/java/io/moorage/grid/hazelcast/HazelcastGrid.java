@@ -6,6 +6,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
+import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.map.IMap;
 import com.hazelcast.ringbuffer.OverflowPolicy;
 import com.hazelcast.ringbuffer.ReadResultSet;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -46,6 +48,8 @@ public final class HazelcastGrid implements GridMember {
     private final IMap<String, byte[]> pages;
     private final int listensOn;
     private final int readEntriesMax;
+    private final List<Runnable> onLoss = new CopyOnWriteArrayList<>();
+    private final List<Runnable> onJoin = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
     /**
@@ -57,10 +61,36 @@ public final class HazelcastGrid implements GridMember {
      */
     public static HazelcastGrid start(GridConfig config, ScheduledExecutorService thread, Consumer<String> onEnd)
             throws IOException {
+        return start(() -> Hazelcast.newHazelcastInstance(MemberConfig.of(config)), config, thread, onEnd);
+    }
+
+    /** Starts a member that finds, reaches and admits its peers through the transport only. */
+    public static HazelcastGrid start(
+            GridConfig config, GridTransport transport, ScheduledExecutorService thread, Consumer<String> onEnd)
+            throws IOException {
+        var member = MemberConfig.of(config, transport);
+        return start(
+                () -> HazelcastInstanceFactory.newHazelcastInstance(
+                        member, member.getInstanceName(), new TransportNodeContext(transport)),
+                config,
+                thread,
+                onEnd);
+    }
+
+    private static HazelcastGrid start(
+            Supplier<HazelcastInstance> factory,
+            GridConfig config,
+            ScheduledExecutorService thread,
+            Consumer<String> onEnd)
+            throws IOException {
+        HazelcastInstance instance = null;
         try {
-            var instance = Hazelcast.newHazelcastInstance(MemberConfig.of(config));
+            instance = factory.get();
             return new HazelcastGrid(instance, thread, config, onEnd);
         } catch (HazelcastException | IllegalStateException | IllegalArgumentException e) {
+            if (instance != null) {
+                instance.getLifecycleService().terminate();
+            }
             throw new IOException(
                     "Cannot start the grid on %s:%d: %s".formatted(config.host(), config.port(), e.getMessage()), e);
         }
@@ -73,8 +103,24 @@ public final class HazelcastGrid implements GridMember {
         this.listensOn = config.port();
         this.readEntriesMax = Math.min(READ_ENTRIES_MAX, config.ringEntriesMax());
         pages = instance.getMap(MemberConfig.PAGES);
+        // Registering a listener can block or fail while a member is unreachable, so it is done once.
+        instance.getPartitionService().addPartitionLostListener(lost -> fire(onLoss));
+        instance.getCluster().addMembershipListener(new MembershipAdapter() {
+            @Override
+            public void memberAdded(MembershipEvent event) {
+                fire(onJoin);
+            }
+
+            @Override
+            public void memberRemoved(MembershipEvent event) {
+                fire(onLoss);
+            }
+        });
         instance.getLifecycleService().addLifecycleListener(event -> {
-            if (event.getState() == LifecycleState.SHUTDOWN && !closed) {
+            if (event.getState() == LifecycleState.MERGED) {
+                fire(onLoss);
+                fire(onJoin);
+            } else if (event.getState() == LifecycleState.SHUTDOWN && !closed) {
                 onThread(() -> onEnd.accept(
                         "The grid member shut down unexpectedly; see earlier log messages for the cause."));
             }
@@ -187,13 +233,7 @@ public final class HazelcastGrid implements GridMember {
 
     @Override
     public void onLoss(Runnable action) {
-        instance.getCluster().addMembershipListener(new MembershipAdapter() {
-            @Override
-            public void memberRemoved(MembershipEvent event) {
-                onThread(action);
-            }
-        });
-        instance.getPartitionService().addPartitionLostListener(lost -> onThread(action));
+        onLoss.add(action);
     }
 
     @Override
@@ -203,12 +243,11 @@ public final class HazelcastGrid implements GridMember {
 
     @Override
     public void onJoin(Runnable action) {
-        instance.getCluster().addMembershipListener(new MembershipAdapter() {
-            @Override
-            public void memberAdded(MembershipEvent event) {
-                onThread(action);
-            }
-        });
+        onJoin.add(action);
+    }
+
+    private void fire(List<Runnable> listeners) {
+        listeners.forEach(this::onThread);
     }
 
     @Override

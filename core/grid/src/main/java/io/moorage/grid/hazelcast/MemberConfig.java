@@ -7,13 +7,17 @@ import com.hazelcast.config.InterfacesConfig;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.MapConfig;
+import com.hazelcast.config.MergePolicyConfig;
 import com.hazelcast.config.RingbufferConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
+import com.hazelcast.instance.EndpointQualifier;
+import com.hazelcast.spi.merge.DiscardMergePolicy;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Hazelcast's settings: one address, one port, members only; nothing that finds others by itself, calls home or takes classes;
@@ -34,6 +38,12 @@ final class MemberConfig {
             Map.entry("hazelcast.operation.backup.timeout.millis", "3000"),
             Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
             Map.entry("hazelcast.max.no.heartbeat.seconds", "5"),
+            // A member that was paused or cut off rejoins within seconds; the defaults are minutes.
+            Map.entry("hazelcast.merge.first.run.delay.seconds", "2"),
+            Map.entry("hazelcast.merge.next.run.delay.seconds", "2"),
+            Map.entry("hazelcast.max.join.seconds", "20"),
+            Map.entry("hazelcast.mastership.claim.timeout.seconds", "10"),
+            Map.entry("hazelcast.invocation.retry.pause.millis", "100"),
             // Two structures do not need 271 partitions; every member must have the same number.
             Map.entry("hazelcast.partition.count", "31"),
             Map.entry("hazelcast.operation.thread.count", "2"),
@@ -61,11 +71,28 @@ final class MemberConfig {
         config.getIntegrityCheckerConfig().setEnabled(false);
         network(config, grid);
         config.getSerializationConfig().setJavaSerializationFilterConfig(failuresOnly());
+        // After a split, the leader writes its pages again.
+        var discard = new MergePolicyConfig().setPolicy(DiscardMergePolicy.class.getName());
         config.addRingBufferConfig(new RingbufferConfig(RINGS + "*")
                 .setCapacity(grid.ringEntriesMax())
                 .setBackupCount(1)
+                .setMergePolicyConfig(discard)
                 .setInMemoryFormat(InMemoryFormat.BINARY));
-        config.addMapConfig(new MapConfig(PAGES).setBackupCount(1).setStatisticsEnabled(false));
+        config.addMapConfig(new MapConfig(PAGES)
+                .setBackupCount(1)
+                .setMergePolicyConfig(discard)
+                .setStatisticsEnabled(false));
+        return config;
+    }
+
+    /** The settings of a member that uses a {@link GridTransport}. */
+    static Config of(GridConfig grid, GridTransport transport) {
+        var config = of(grid);
+        var network = config.getAdvancedNetworkConfig();
+        var endpoint = (ServerSocketEndpointConfig)
+                Objects.requireNonNull(network.getEndpointConfigs().get(EndpointQualifier.MEMBER));
+        endpoint.setPublicAddress(TransportNetworking.addressOf(transport.self()));
+        network.getJoin().getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(1);
         return config;
     }
 

@@ -2,6 +2,8 @@ package io.moorage.master.grid;
 
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
+import io.moorage.grid.Attachment;
+import io.moorage.grid.FollowerCopy;
 import io.moorage.grid.GridMember;
 import io.moorage.grid.GridPort.Read;
 import io.moorage.grid.RingBounds;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A master's grid: takes released turns from the loop, which only hands them over, and writes them on a thread of its own.
+ * On a standby, the same thread follows the leader's ring.
  * Starts when it is told to; what fails is said and tried again, and the master goes on without.
  */
 public final class MasterGrid implements AutoCloseable {
@@ -38,18 +41,26 @@ public final class MasterGrid implements AutoCloseable {
     private static final Duration RETRY_MIN = Duration.ofSeconds(1);
     private static final Duration RETRY_MAX = Duration.ofSeconds(60);
     private static final long CLOSE_SECONDS = 5;
+    private static final long STATUS_SECONDS = 10;
+
+    /** A busy leader batches turns for this long. Many small entries would wrap the ring, and force pages, too often. */
+    private static final Duration WRITES_APART = Duration.ofMillis(10);
 
     private final Optional<GridStarter> starter;
     private final RingBounds bounds;
+    private final Attachment.Source attachments;
     private final Handover handover = new Handover();
     private final ScheduledThreadPoolExecutor thread;
     private volatile Phase phase;
     private volatile String reason = "";
+    private volatile long writtenNanos = System.nanoTime();
 
     // The thread's own from here on.
     private @Nullable GridMember member;
     private @Nullable TermWriter writer;
     private @Nullable Handed newest;
+    private @Nullable FollowerCopy follower;
+    private long followedTerm;
     private Duration retry = RETRY_MIN;
     private final AtomicLong failures = new AtomicLong();
     /** Who waits for entries; a member that ends answers no more. */
@@ -58,7 +69,8 @@ public final class MasterGrid implements AutoCloseable {
     private boolean closed;
 
     /** A grid, or none if there is no starter. */
-    public MasterGrid(Optional<GridStarter> starter, RingBounds bounds) {
+    public MasterGrid(Optional<GridStarter> starter, RingBounds bounds, Attachment.Source attachments) {
+        this.attachments = attachments;
         this.starter = starter;
         this.bounds = bounds;
         phase = starter.isPresent() ? Phase.WAITING : Phase.OFF;
@@ -73,8 +85,45 @@ public final class MasterGrid implements AutoCloseable {
         }
         boolean first = handover.add(new Handed(term, commandBefore, released, System.nanoTime()));
         if (first && phase == Phase.RUNNING) {
-            execute(this::write);
+            execute(this::write, writtenNanos + WRITES_APART.toNanos() - System.nanoTime());
         }
+    }
+
+    /**
+     * Follows another master's term. Called repeatedly with the same listener; does nothing while no member runs.
+     *
+     * @param behind whether the copy failed to catch up since the previous call
+     */
+    public void follow(long term, boolean behind, FollowerCopy.Listener listener) {
+        if (phase == Phase.RUNNING) {
+            execute(() -> followOnThread(term, behind, listener));
+        }
+    }
+
+    private void followOnThread(long term, boolean behind, FollowerCopy.Listener listener) {
+        if (member == null || (newest != null && newest.term() >= term)) {
+            return;
+        }
+        var copy = follower == null ? new FollowerCopy(member, listener) : follower;
+        follower = copy;
+        if (term > followedTerm) {
+            closeWriter();
+            newest = null;
+            followedTerm = term;
+            copy.follow(term);
+        } else if (behind) {
+            copy.behind();
+        }
+    }
+
+    /** Replaces the running member with a new one. */
+    public void restart() {
+        starter.ifPresent(known -> execute(() -> {
+            if (member != null) {
+                endMember();
+                tryStart(known);
+            }
+        }));
     }
 
     /** Starts the member; comes back at once. */
@@ -116,12 +165,18 @@ public final class MasterGrid implements AutoCloseable {
         }
     }
 
-    private void endMember() {
-        var ending = member;
+    private void closeWriter() {
         if (writer != null) {
             writer.close();
         }
         writer = null;
+    }
+
+    private void endMember() {
+        var ending = member;
+        closeWriter();
+        follower = null;
+        followedTerm = 0;
         member = null;
         if (ending != null) {
             ending.close();
@@ -137,10 +192,14 @@ public final class MasterGrid implements AutoCloseable {
         if (running == null) {
             return;
         }
+        writtenNanos = System.nanoTime();
         var taken = handover.take();
         boolean lost = taken.lost();
         var same = new ArrayList<Handed>();
         for (var handed : taken.turns()) {
+            if (handed.term() < followedTerm) {
+                continue;
+            }
             if (!same.isEmpty() && same.get(0).term() != handed.term()) {
                 write(running, same, lost);
                 lost = false;
@@ -168,14 +227,15 @@ public final class MasterGrid implements AutoCloseable {
         if (current != null && current.term() == first.term()) {
             return current;
         }
-        if (current != null) {
-            current.close();
+        closeWriter();
+        if (follower != null) {
+            follower.discard();
         }
         // A member that starts again within a term begins with pages of what was written before it.
         var before = Optional.ofNullable(newest)
                 .filter(known -> known.term() == first.term())
                 .map(Handed::released);
-        var fresh = new TermWriter(running, first.term(), bounds, first.commandBefore(), before);
+        var fresh = new TermWriter(running, first.term(), bounds, first.commandBefore(), before, attachments);
         writer = fresh;
         return fresh;
     }
@@ -244,7 +304,7 @@ public final class MasterGrid implements AutoCloseable {
         if (!execute(() -> status.complete(running()))) {
             status.cancel(false);
         }
-        return status;
+        return status.orTimeout(STATUS_SECONDS, TimeUnit.SECONDS);
     }
 
     private GridStatus running() {
@@ -272,8 +332,12 @@ public final class MasterGrid implements AutoCloseable {
     }
 
     private boolean execute(Runnable action) {
+        return execute(action, 0);
+    }
+
+    private boolean execute(Runnable action, long delayNanos) {
         try {
-            thread.execute(action);
+            var unused = thread.schedule(action, delayNanos, TimeUnit.NANOSECONDS);
             return true;
         } catch (RejectedExecutionException e) {
             return false; // closed

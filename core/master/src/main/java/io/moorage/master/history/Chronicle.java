@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What a Mesos master remembers beside what is: how tasks came to be what they are, those that are over, and when frameworks came.
- * Follows released turns on the loop; anyone may read, and may see a turn here a moment later than in the state. Each leader begins
- * anew, as in Mesos. Of a task that is over some 2 KB are kept at most in the usual case, so all of them take some 200 MB.
+ * Follows released turns on the loop; anyone may read, and may see a turn here a moment later than in the state. Standbys follow
+ * the same turns, so task history survives a failover; counters do not. Of a task that is over some 2 KB are kept at most in the usual case, so all of them take some 200 MB.
  */
 public final class Chronicle {
     /** Of one framework; as many as Mesos' {@code --max_completed_tasks_per_framework}, and likewise of unreachable ones. */
@@ -44,9 +44,12 @@ public final class Chronicle {
     private final Map<AgentId, Instant> reregistrations = new ConcurrentHashMap<>();
     private final Listener listener;
     private volatile Counts counts = new Counts(frameworks);
+    private volatile boolean standby;
 
     // The loop's own from here on.
     private ClusterState before = ClusterState.EMPTY;
+    private long turnNumber;
+    private boolean firstTurn;
     private final Set<AgentId> neverConnected = new HashSet<>();
 
     /** Hears on the loop what operators are told, in order; must not block. */
@@ -60,16 +63,32 @@ public final class Chronicle {
 
     /** On the loop: a leadership begins. */
     public void began() {
-        tasks.clear();
-        frameworks.clear();
-        reregistrations.clear();
-        neverConnected.clear();
+        frameworks.replaceAll((id, past) -> FrameworkPast.of(past.completed(), past.unreachable()));
         counts = new Counts(frameworks);
-        before = ClusterState.EMPTY;
+        standby = false;
+        firstTurn = true;
+    }
+
+    /** On the loop: a standby starts from a leader's history. */
+    void restore(ClusterState state, List<TaskStory> active, Map<FrameworkId, FrameworkPast> removed) {
+        standby = true;
+        tasks.clear();
+        active.forEach(task -> tasks.put(task.key(), task));
+        frameworks.clear();
+        frameworks.putAll(removed);
+        before = state;
     }
 
     /** On the loop, once its turn is published. */
     public void released(Turn turn, Instant now) {
+        turnNumber = turn.number();
+        if (firstTurn) {
+            firstTurn = false;
+            // Keep only the tasks that this leader inherited.
+            before.agents().stream()
+                    .filter(agent -> turn.after().agent(agent.id()).isEmpty())
+                    .forEach(agent -> agent.tasks().keySet().forEach(tasks::remove));
+        }
         for (var change : turn.changes()) {
             follow(turn, change, now);
         }
@@ -169,7 +188,7 @@ public final class Chronicle {
     }
 
     private void complete(TaskStory task) {
-        past(task.key().frameworkId()).complete(task, tasksMax());
+        past(task.key().frameworkId()).complete(task, turnNumber, tasksMax());
     }
 
     private int tasksMax() {
@@ -184,6 +203,7 @@ public final class Chronicle {
     /** What it still has goes on with its statuses; what it lacks is over. */
     private void connected(Turn turn, LiveChange.AgentConnected change, Instant now) {
         var knownBefore = before.agent(change.agentId());
+        boolean awaited = before.live().awaited().containsKey(change.agentId());
         var reported = new HashMap<TaskKey, TaskStory>();
         for (var task : change.tasks()) {
             if (turn.after()
@@ -215,9 +235,11 @@ public final class Chronicle {
                     .map(TaskStory::statuses)
                     .orElse(List.of());
             var story = new TaskStory(key, task.info(), task.role(), task.agentId(), task.state(), earlier);
-            tasks.put(key, story);
-            if (knownBefore.isEmpty()) {
+            var replaced = tasks.put(key, story);
+            if (knownBefore.isEmpty() || (awaited && replaced == null)) {
                 tell(new Happening.TaskAdded(story));
+            } else if (awaited && replaced != null && replaced.state() != story.state()) {
+                tell(story, bare(story, StatusSource.MASTER, Optional.of(StatusReason.AGENT_REREGISTERED), "", now));
             }
         });
         boolean isNew = neverConnected.remove(change.agentId());
@@ -226,7 +248,7 @@ public final class Chronicle {
         }
         counts.add(isNew ? "master/messages_register_slave" : "master/messages_reregister_slave");
         counts.add(isNew ? "master/slave_registrations" : "master/slave_reregistrations");
-        if (knownBefore.isEmpty()) {
+        if (knownBefore.isEmpty() || awaited) {
             tell(new Happening.AgentAdded(change.agentId(), turn.after()));
         }
     }
@@ -297,7 +319,8 @@ public final class Chronicle {
             var ended = named.with(status.state(), Optional.of(status));
             if (state == TaskState.TASK_UNREACHABLE) {
                 // It may come back, and goes on with what its agent said of it.
-                past(task.key().frameworkId()).lose(named.with(status.state(), Optional.empty()), tasksMax());
+                past(task.key().frameworkId())
+                        .lose(named.with(status.state(), Optional.empty()), turnNumber, tasksMax());
             } else {
                 complete(ended);
             }
@@ -382,7 +405,8 @@ public final class Chronicle {
         return Optional.ofNullable(reregistrations.get(id));
     }
 
+    /** Returns the counters; a standby reports none, so that a sum over all masters stays correct. */
     public Counts counts() {
-        return counts;
+        return standby ? new Counts(Map.of()) : counts;
     }
 }

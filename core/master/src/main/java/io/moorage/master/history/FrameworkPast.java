@@ -1,9 +1,11 @@
 package io.moorage.master.history;
 
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,10 +19,32 @@ public final class FrameworkPast {
 
     private final Tally tally = new Tally();
     private final RefusalEnds refusals = new RefusalEnds();
-    private final ArrayDeque<TaskStory> completed = new ArrayDeque<>();
-    private final Map<TaskKey, TaskStory> unreachable = new LinkedHashMap<>();
+    private final ArrayDeque<Removal> completed = new ArrayDeque<>();
+    private final Map<TaskKey, Removal> unreachable = new LinkedHashMap<>();
     private Optional<Instant> registered = Optional.empty();
     private Optional<Instant> reregistered = Optional.empty();
+
+    /** A task and the turn in which it left the state; 0 if it was restored or is of an earlier term. */
+    private record Removal(TaskStory task, long turn) {}
+
+    /** Keeps only tasks: counters and subscriptions belong to one leader. */
+    static FrameworkPast of(List<TaskStory> completed, List<TaskStory> unreachable) {
+        var past = new FrameworkPast();
+        completed.forEach(task -> past.completed.add(new Removal(task, 0)));
+        unreachable.forEach(task -> past.unreachable.put(task.key(), new Removal(task, 0)));
+        return past;
+    }
+
+    synchronized HistoryPage page(FrameworkId id, long turn) {
+        return new HistoryPage.Removed(id, through(completed, turn), through(unreachable.values(), turn));
+    }
+
+    private static List<TaskStory> through(Collection<Removal> removals, long turn) {
+        return removals.stream()
+                .filter(removal -> removal.turn() <= turn)
+                .map(Removal::task)
+                .toList();
+    }
 
     /** By the name that follows the framework's in Mesos' metrics. */
     public Tally tally() {
@@ -51,8 +75,8 @@ public final class FrameworkPast {
         return reregistered;
     }
 
-    synchronized void complete(TaskStory task, int tasksMax) {
-        completed.add(task.over());
+    synchronized void complete(TaskStory task, long turn, int tasksMax) {
+        completed.add(new Removal(task.over(), turn));
         shrink(tasksMax);
     }
 
@@ -66,8 +90,8 @@ public final class FrameworkPast {
         }
     }
 
-    synchronized void lose(TaskStory task, int tasksMax) {
-        unreachable.put(task.key(), task.over());
+    synchronized void lose(TaskStory task, long turn, int tasksMax) {
+        unreachable.put(task.key(), new Removal(task.over(), turn));
         shrink(tasksMax);
     }
 
@@ -79,16 +103,16 @@ public final class FrameworkPast {
 
     /** Its agent is back. */
     synchronized Optional<TaskStory> find(TaskKey task) {
-        return Optional.ofNullable(unreachable.remove(task));
+        return Optional.ofNullable(unreachable.remove(task)).map(Removal::task);
     }
 
     /** Those that are over, the longest ago first. */
     public synchronized List<TaskStory> completed() {
-        return List.copyOf(completed);
+        return through(completed, Long.MAX_VALUE);
     }
 
     /** Those whose agent went away with them and has not come back. */
     public synchronized List<TaskStory> unreachable() {
-        return List.copyOf(unreachable.values());
+        return through(unreachable.values(), Long.MAX_VALUE);
     }
 }

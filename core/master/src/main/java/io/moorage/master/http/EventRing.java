@@ -25,6 +25,7 @@ public final class EventRing {
     private long newest;
     private long droppedThrough;
     private int changes;
+    private long disconnects;
 
     /** What one event of a stream holds. */
     record TurnEvent(long term, long sequence, List<Change> changes) {}
@@ -83,11 +84,16 @@ public final class EventRing {
 
     /** On the loop. */
     public void began(Epoch epoch) {
+        restart(epoch.term(), 0);
+    }
+
+    /** On the loop: continues after that turn, without the events up to it. */
+    public void restart(long newTerm, long turn) {
         synchronized (this) {
-            term = epoch.term();
+            term = newTerm;
             entries.clear();
-            newest = 0;
-            droppedThrough = 0;
+            newest = turn;
+            droppedThrough = turn;
             changes = 0;
         }
         wake();
@@ -109,6 +115,18 @@ public final class EventRing {
             }
         }
         wake();
+    }
+
+    /** Ends all open streams, because no further events will arrive here. On any thread. */
+    public void disconnect() {
+        synchronized (this) {
+            disconnects++;
+        }
+        wake();
+    }
+
+    synchronized long disconnects() {
+        return disconnects;
     }
 
     private void wake() {

@@ -27,6 +27,7 @@ final class EventStream {
     private final HttpServerResponse response;
     private final Predicate<Change> seen;
     private final Context context;
+    private final long disconnects;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Runnable wake = this::wake;
     private final ArrayDeque<EventRing.Entry> archived = new ArrayDeque<>();
@@ -48,6 +49,7 @@ final class EventStream {
             Sequence position) {
         this.vertx = vertx;
         this.ring = ring;
+        this.disconnects = ring.disconnects();
         this.archive = archive;
         this.response = response;
         this.seen = seen;
@@ -99,6 +101,10 @@ final class EventStream {
 
     private void pump() {
         woken.set(false);
+        if (!ended && ring.disconnects() != disconnects) {
+            end();
+            response.end();
+        }
         for (int i = 0; i < BURST && !ended && !asksArchive; i++) {
             boolean full = response.writeQueueFull();
             if (full && catchesUp) {

@@ -86,6 +86,14 @@ final class MetricsText {
             }
         }
         gauge("moorage_agents_connected", "Connected agents.", connected);
+        gauge(
+                "moorage_agents_unknown",
+                "Agents whose tasks this leader does not know yet; task metrics are incomplete until this is 0.",
+                published.state().unknownAgents().size());
+        gauge(
+                "moorage_standby_current",
+                "1 if this master is a standby with a current copy of the state, otherwise 0.",
+                loop.standby().current().leads() ? 1 : 0);
         var admitted = published.state().decided().agents().values();
         gauge(
                 "moorage_agents_admitted",

@@ -55,6 +55,7 @@ public final class NativeRoutes {
             HostLinks hosts,
             EventRing events,
             MasterGrid grid,
+            StandbyReads reads,
             PendingResponses responses,
             PendingTickets tickets,
             Readiness readiness,
@@ -68,7 +69,7 @@ public final class NativeRoutes {
     private NativeRoutes(Vertx vertx, Parts parts) {
         this.vertx = vertx;
         this.parts = parts;
-        this.state = new StateRoute(vertx, parts.visible()::sight, parts.loop()::published, parts.excluded());
+        this.state = new StateRoute(vertx, parts.visible()::sight, parts.loop()::readable, parts.excluded());
         this.archive = new EventArchive(parts.grid());
         this.files = new FileRoutes(
                 vertx, parts.loop(), parts.agents().files(), parts.visible().authority());
@@ -93,6 +94,7 @@ public final class NativeRoutes {
         router.head().handler(NativeRoutes::asGet);
         router.route().handler(parts.names()::handle);
         router.route().handler(new ForeignPages()::handle);
+        router.route().handler(parts.reads()::handle);
         parts.standby().ifPresent(standby -> router.route().handler(standby::handle));
         parts.gate().mount(router);
         first.accept(router);
@@ -101,6 +103,7 @@ public final class NativeRoutes {
                         new PluginRoutes(vertx, parts.loop(), parts.plugins(), parts.responses(), parts.audit())
                                 ::handle);
         router.route(ROOT + "/*").handler(parts.audit()::follow);
+        router.route(ROOT + "/*").handler(NativeReads.guard(parts.loop()));
         WebPage.load()
                 .ifPresentOrElse(
                         page -> page.mount(router), () -> router.get("/").handler(this::index));
@@ -293,13 +296,9 @@ public final class NativeRoutes {
     }
 
     private void events(RoutingContext context) {
-        if (!parts.loop().published().leads()) {
-            Answers.later(context, "This master is not the leader.");
-            return;
-        }
         var resume = Sequence.parse(context.request().getHeader("last-event-id"));
         var seen = new SeenChanges(
-                () -> parts.loop().published().state(), parts.visible().sight(context));
+                () -> parts.loop().readable().state(), parts.visible().sight(context));
         EventStream.open(vertx, parts.events(), archive, context.response(), seen, resume);
     }
 
@@ -310,7 +309,7 @@ public final class NativeRoutes {
                     if (error == null) {
                         Answers.json(context, 200, GridJson.of(status));
                     } else {
-                        Answers.later(context, "The grid is shutting down.");
+                        Answers.later(context, "The grid is not responding.");
                     }
                 }));
     }

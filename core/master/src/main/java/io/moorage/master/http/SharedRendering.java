@@ -42,17 +42,18 @@ public final class SharedRendering {
     /** One that is not older than what was published when it was asked for. On a worker: it may take long and wait for another. */
     public Rendered notBefore(Published asked) {
         synchronized (this) {
-            if (!newEnough(asked)) {
-                var now = published.get();
+            if (!includes(rendered.published(), asked)) {
+                // The state of another term, or of none, may lack tasks.
+                var newest = published.get();
+                var now = includes(newest, asked) ? newest : asked;
                 rendered = new Rendered(now, render(now, writer, rendered.body().length()));
             }
             return rendered;
         }
     }
 
-    private boolean newEnough(Published asked) {
-        var shown = rendered.published();
-        return shown == asked || (shown.epoch().equals(asked.epoch()) && shown.sequence() > asked.sequence());
+    private static boolean includes(Published shown, Published asked) {
+        return shown.epoch().equals(asked.epoch()) && shown.sequence() >= asked.sequence();
     }
 
     /** Of this very state, for one who asks. */

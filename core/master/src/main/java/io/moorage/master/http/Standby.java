@@ -3,6 +3,7 @@ package io.moorage.master.http;
 import io.moorage.link.ExecFrame;
 import io.moorage.master.exec.WebSocketTunnel;
 import io.moorage.master.identity.Door;
+import io.moorage.master.identity.Visible;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.trust.MasterTrust;
 import io.vertx.core.Future;
@@ -10,6 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -24,7 +26,9 @@ import io.vertx.httpproxy.ProxyInterceptor;
 import io.vertx.httpproxy.ProxyOptions;
 import io.vertx.httpproxy.ProxyResponse;
 import java.net.ConnectException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,6 +44,8 @@ public final class Standby {
     private static final String FORWARDED = "x-moor-forwarded";
 
     private static final int CONNECT_MILLIS = 2_000;
+    private static final long LEADER_CHECK_MILLIS = 50;
+
     /** Streams hold one each. */
     private static final int CONNECTIONS_MAX = 1_000;
 
@@ -47,6 +53,9 @@ public final class Standby {
     private final Supplier<Optional<String>> leader;
     private final HttpClient client;
     private final HttpProxy proxy;
+
+    /** Open connections, and the leader that each was opened to. */
+    private final Map<HttpConnection, String> connections = new ConcurrentHashMap<>();
 
     /**
      * @param leads whether this master does
@@ -61,6 +70,7 @@ public final class Standby {
                 .setIdleTimeout(HttpEndpoint.IDLE_SECONDS); // a leader whose host died never ends its answers
         client = vertx.createHttpClient(
                 options, new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
+        vertx.setPeriodic(LEADER_CHECK_MILLIS, timer -> closeOutdatedConnections());
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)
                 .origin(context -> toLeader())
                 .addInterceptor(new ProxyInterceptor() {
@@ -73,7 +83,9 @@ public final class Standby {
 
     void handle(RoutingContext context) {
         var known = leads.getAsBoolean() ? Optional.<String>empty() : leader.get();
-        if (known.isEmpty() || context.request().headers().contains(FORWARDED)) {
+        if (known.isEmpty()
+                || context.request().headers().contains(FORWARDED)
+                || Visible.pinned(context).isPresent()) {
             context.next();
             return;
         }
@@ -113,10 +125,33 @@ public final class Standby {
 
     private Future<HttpClientRequest> toLeader() {
         return leader.get()
-                .map(known -> HostAndPort.parseAuthority(known, -1))
-                .map(known -> client.request(
-                        new RequestOptions().setHost(known.host()).setPort(known.port())))
+                .map(this::request)
                 .orElseGet(() -> Future.failedFuture(new ConnectException("No leader is elected.")));
+    }
+
+    private Future<HttpClientRequest> request(String target) {
+        var address = HostAndPort.parseAuthority(target, -1);
+        return client.request(new RequestOptions()
+                        .setHost(address.host())
+                        .setPort(address.port())
+                        .setConnectTimeout(CONNECT_MILLIS))
+                .recover(error -> Future.failedFuture(new ConnectException(error.toString()))) // nothing was sent
+                .onSuccess(request -> {
+                    var connection = request.connection();
+                    if (connections.put(connection, target) == null) {
+                        connection.closeHandler(closed -> connections.remove(connection));
+                    }
+                });
+    }
+
+    /** A paused or unreachable former leader would keep forwarded requests and streams waiting. */
+    private void closeOutdatedConnections() {
+        connections.forEach((connection, target) -> {
+            if (!leader.get().equals(Optional.of(target))) {
+                connections.remove(connection);
+                connection.close();
+            }
+        });
     }
 
     private Future<ProxyResponse> ask(ProxyContext context) {

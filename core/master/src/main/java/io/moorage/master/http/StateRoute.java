@@ -2,6 +2,7 @@ package io.moorage.master.http;
 
 import io.moorage.endpoints.LargeBody;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.Published;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
@@ -11,9 +12,6 @@ import java.util.function.Supplier;
 
 /** The whole state. One rendering serves everybody who asks between two turns; it is made on a worker, never on an event loop. */
 final class StateRoute {
-    private static final String AFTER = "x-moor-after";
-    private static final long AFTER_MILLIS_MAX = 1_000;
-    private static final long AFTER_LOOK_MILLIS = 10;
 
     private final Vertx vertx;
     private final Function<RoutingContext, Sight> sight;
@@ -30,31 +28,7 @@ final class StateRoute {
     }
 
     void handle(RoutingContext context) {
-        var after = Sequence.parse(context.request().getHeader(AFTER));
-        if (after.isPresent() && !reached(after.get())) {
-            await(context, after.get(), System.nanoTime());
-        } else {
-            answer(context);
-        }
-    }
-
-    private boolean reached(Sequence after) {
-        var now = Sequence.of(published.get());
-        return now.term() > after.term() || (now.term() == after.term() && now.turn() >= after.turn());
-    }
-
-    private void await(RoutingContext context, Sequence after, long since) {
-        vertx.setTimer(AFTER_LOOK_MILLIS, timer -> {
-            if (reached(after) || System.nanoTime() - since > AFTER_MILLIS_MAX * 1_000_000) {
-                answer(context);
-            } else {
-                await(context, after, since);
-            }
-        });
-    }
-
-    private void answer(RoutingContext context) {
-        var now = published.get();
+        var now = Visible.pinned(context).orElseGet(published);
         if (!now.leads()) {
             Answers.later(context, "This master is not the leader.");
             return;

@@ -84,7 +84,7 @@ final class Proofs {
     }
 
     private Found issued(String id) {
-        var published = loop.published();
+        var published = loop.readable();
         if (!published.leads()) {
             return new Found.Unsettled();
         }

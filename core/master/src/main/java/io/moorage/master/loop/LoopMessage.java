@@ -3,6 +3,7 @@ package io.moorage.master.loop;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.registry.AppendResult;
+import io.moorage.grid.Copy;
 
 /** What the loop's thread is told. */
 sealed interface LoopMessage {
@@ -19,6 +20,9 @@ sealed interface LoopMessage {
 
     /** The fate of the append that this leadership has in flight. */
     record Appended(long leadership, AppendResult result) implements LoopMessage {}
+
+    /** A standby's next copy; {@code accepted} runs on the loop before readers see it. */
+    record Followed(Copy copy, Runnable accepted) implements LoopMessage {}
 
     record Leading(Epoch epoch) implements LoopMessage {}
 

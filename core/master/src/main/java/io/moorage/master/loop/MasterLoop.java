@@ -11,8 +11,11 @@ import io.moorage.engine.registry.Registry;
 import io.moorage.engine.registry.RegistryListener;
 import io.moorage.engine.turn.ChangeCodec;
 import io.moorage.engine.turn.DecidedImage;
+import io.moorage.engine.turn.InheritedState;
 import io.moorage.engine.turn.Leadership;
 import io.moorage.engine.turn.Released;
+import io.moorage.grid.Copy;
+import io.moorage.grid.LeaderPosition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +60,9 @@ public final class MasterLoop implements AutoCloseable {
     private final Mailbox mailbox = new Mailbox();
     private final LoopStatistics statistics = new LoopStatistics();
     private final Thread thread;
+    private final StandbyState standby = new StandbyState();
     private volatile Published published = Published.NOTHING;
+    private volatile LeaderPosition position = LeaderPosition.NONE;
 
     // The loop's own from here on.
     private @Nullable Leadership leadership;
@@ -116,6 +121,31 @@ public final class MasterLoop implements AutoCloseable {
     /** What readers see now. */
     public Published published() {
         return published;
+    }
+
+    /** Returns the leader's state, or else a standby's current copy. */
+    public Published readable() {
+        var own = published;
+        return own.leads() ? own : standby.current();
+    }
+
+    public StandbyState standby() {
+        return standby;
+    }
+
+    /** Returns how far this master has published in its last term as leader. */
+    public LeaderPosition position() {
+        return position;
+    }
+
+    /** Whether a majority confirmed this master as leader so recently that no other can have been elected. */
+    public boolean holdsLease() {
+        return registry.holdsLease();
+    }
+
+    /** Hands over a standby's next copy. {@code accepted} runs on the loop, unless this master has led since that term. */
+    public void followed(Copy copy, Runnable accepted) {
+        mailbox.insist(Lane.LIVENESS, new LoopMessage.Followed(copy, accepted));
     }
 
     public LoopStatistics statistics() {
@@ -199,6 +229,7 @@ public final class MasterLoop implements AutoCloseable {
                 submit.handled().run();
             }
             case LoopMessage.Appended appended -> appended(appended);
+            case LoopMessage.Followed followed -> follow(followed);
             case LoopMessage.Leading leading -> begin(leading.epoch());
             case LoopMessage.NotLeading notLeading -> {
                 if (leads(notLeading.epoch())) {
@@ -226,6 +257,14 @@ public final class MasterLoop implements AutoCloseable {
         checkEnded(leading);
     }
 
+    private void follow(LoopMessage.Followed followed) {
+        if (followed.copy().term() > position.term()) {
+            end("A newer term has started.");
+            followed.accepted().run();
+            standby.update(followed.copy());
+        }
+    }
+
     private boolean leads(Epoch epoch) {
         return leadership != null && leadership.epoch().equals(epoch);
     }
@@ -241,6 +280,12 @@ public final class MasterLoop implements AutoCloseable {
                 "This master is now the leader of cluster '{}' in term {}.",
                 epoch.clusterId().value(),
                 epoch.term());
+        var previous = standby.promote(image.appliedTerm());
+        previous.ifPresent(state -> LOG.info(
+                "Serving the last known state of {} agents until they re-register.",
+                state.agents().size()));
+        var inherited = new InheritedState(previous, clock.instant());
+        position = LeaderPosition.start(epoch.term());
         var beginning = new Leadership(
                 epoch,
                 image.decided(),
@@ -249,7 +294,7 @@ public final class MasterLoop implements AutoCloseable {
                 codec,
                 command -> append(number, epoch, command),
                 registry::holdsLease,
-                released -> released(epoch, released),
+                released -> released(epoch, inherited.addTo(released)),
                 capabilities);
         leadership = beginning;
         outlet.began(epoch);
@@ -313,6 +358,7 @@ public final class MasterLoop implements AutoCloseable {
                 statistics.preempted().incrementAndGet();
             }
         }
+        position = position.after(turn);
         published = new Published(Optional.of(epoch), turn.number(), turn.after());
         turn.effects().forEach(outlet::perform);
         outlet.released(epoch, released);
@@ -322,6 +368,11 @@ public final class MasterLoop implements AutoCloseable {
         var ending = leadership;
         if (ending == null) {
             return;
+        }
+        if (published.leads()) {
+            // This master may win the next election, too.
+            standby.update(new Copy(position.term(), published.sequence(), image.appliedIndex(), published.state()));
+            standby.confirm(position, System.nanoTime());
         }
         leadership = null;
         published = Published.NOTHING;
@@ -337,12 +388,12 @@ public final class MasterLoop implements AutoCloseable {
         outlet.failed(sentence, cause);
     }
 
-    /** Ends the leadership and the thread; waits for it unless it is the caller. */
     /** Whether this master's registry has caught up with a leader. May be called from any thread. */
     public boolean registryCaughtUp() {
         return registry.caughtUp();
     }
 
+    /** Ends the leadership and the thread; waits for it unless it is the caller. */
     @Override
     public void close() {
         mailbox.insist(Lane.LIVENESS, new LoopMessage.Close());

@@ -1,7 +1,6 @@
 package io.moorage.master.loop;
 
 import io.moorage.api.Epoch;
-import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.moorage.engine.state.SightApplier;
@@ -22,6 +21,7 @@ public record Published(Optional<Epoch> epoch, long sequence, ClusterState state
         this(epoch, sequence, state, Sight.ALL);
     }
 
+    /** Whether this is a leader's state, or a standby's copy of it. */
     public boolean leads() {
         return epoch.isPresent() && sequence > 0;
     }
@@ -33,9 +33,6 @@ public record Published(Optional<Epoch> epoch, long sequence, ClusterState state
 
     /** Whether this master leads and every admitted agent has reported its tasks since the election. */
     public boolean knowsAllTasks() {
-        return leads()
-                && state().decided().agents().values().stream()
-                        .filter(agent -> agent.standing() == AdmittedAgent.Standing.ADMITTED)
-                        .allMatch(agent -> state().live().agent(agent).isPresent());
+        return leads() && state().live().awaited().isEmpty();
     }
 }

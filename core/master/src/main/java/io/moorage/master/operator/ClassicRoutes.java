@@ -4,6 +4,7 @@ import io.moorage.api.Epoch;
 import io.moorage.endpoints.Jsonp;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
+import io.moorage.master.http.ReadBarrier;
 import io.moorage.master.http.SharedRendering;
 import io.moorage.master.http.SharedRendering.Rendered;
 import io.moorage.master.http.SharedRendering.Writer;
@@ -21,6 +22,7 @@ import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Mesos' endpoints that are older than its operator API, each with {@code /master} before it and without. They show what is published; bodies are made
@@ -29,6 +31,8 @@ import java.util.Map;
 public final class ClassicRoutes {
     static final List<String> PREFIXES = List.of("", "/master");
     private static final int WORKERS = 2;
+    private static final Set<String> WITHOUT_TASKS =
+            Set.of("/quota", "/quota/*", "/weights", "/maintenance/schedule", "/redirect");
 
     private final MasterLoop loop;
     private final Visible visible;
@@ -119,7 +123,7 @@ public final class ClassicRoutes {
         var zipped = new SharedRendering(loop::published, Gzip.of(writer));
         var handlers = new HashMap<>(orders);
         handlers.put(HttpMethod.GET, context -> {
-            var asked = loop.published();
+            var asked = visible.unfiltered(context);
             var sight = visible.sight(context);
             unlessKnown(context, asked, gzip -> (gzip ? zipped : plain).of(asked, sight));
         });
@@ -153,12 +157,16 @@ public final class ClassicRoutes {
 
     private void leading(Router router, String path, Map<HttpMethod, Handler<RoutingContext>> handlers) {
         var judged = byMethod(handlers);
+        var barrier = new ReadBarrier(loop, MesosAnswers::later);
+        var content = WITHOUT_TASKS.contains(path) ? ReadBarrier.Content.DECISIONS : ReadBarrier.Content.TASKS;
         for (var prefix : PREFIXES) {
             router.route(prefix + path).handler(context -> {
-                if (loop.published().leads()) {
-                    judged.handle(context);
-                } else {
+                if (!loop.published().leads()) {
                     MesosAnswers.later(context, "No leader elected");
+                } else if (context.request().method().equals(HttpMethod.GET) && handlers.containsKey(HttpMethod.GET)) {
+                    barrier.pass(context, content, () -> judged.handle(context));
+                } else {
+                    judged.handle(context);
                 }
             });
         }

@@ -265,10 +265,11 @@ final class Cluster {
         return agents;
     }
 
-    /** Those that an earlier leader knew and that this one waits for. */
+    /** Those that an earlier leader knew and whose tasks this one does not know yet. */
     List<AdmittedAgent> awaited() {
         return state.decided().agents().values().stream()
                 .filter(agent -> state.live().awaited().containsKey(agent.id()))
+                .filter(agent -> state.live().agent(agent).isEmpty())
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
                 .toList();
     }

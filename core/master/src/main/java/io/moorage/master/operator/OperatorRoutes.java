@@ -9,11 +9,13 @@ import io.moorage.endpoints.Refused;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.http.AuditLog;
+import io.moorage.master.http.ReadBarrier;
 import io.moorage.master.http.SharedRendering;
 import io.moorage.master.identity.Action;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.loop.Published;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.RecordIo;
 import io.moorage.wire.WireCodec;
@@ -33,10 +35,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Mesos' operator API: one path, and a call in its body. A request is judged in Mesos' order: method, types, body, call, leader. */
 public final class OperatorRoutes {
     private static final Set<String> FILES = Set.of("LIST_FILES", "READ_FILE");
+    private static final Set<String> WITHOUT_TASKS =
+            Set.of("GET_MASTER", "GET_QUOTA", "GET_WEIGHTS", "GET_MAINTENANCE_SCHEDULE");
 
     private final Vertx vertx;
     private final MasterLoop loop;
     private final Visible visible;
+    private final ReadBarrier barrier;
     private final OrderDesk desk;
     private final ThisMaster master;
     private final Chronicle chronicle;
@@ -74,6 +79,7 @@ public final class OperatorRoutes {
         this.vertx = vertx;
         this.loop = loop;
         this.visible = visible;
+        this.barrier = new ReadBarrier(loop, MesosAnswers::later);
         this.desk = desk;
         this.master = master;
         this.chronicle = chronicle;
@@ -110,9 +116,10 @@ public final class OperatorRoutes {
         } else if (!loop.published().leads()) {
             MesosAnswers.later(context, "No leader elected");
         } else if (OperatorAnswers.has(type)) {
-            answer(context, new Asked(type, call.encoding()));
+            var content = WITHOUT_TASKS.contains(type) ? ReadBarrier.Content.DECISIONS : ReadBarrier.Content.TASKS;
+            barrier.pass(context, content, () -> answer(context, new Asked(type, call.encoding())));
         } else if (type.equals("SUBSCRIBE")) {
-            subscribe(context, call.encoding());
+            barrier.pass(context, ReadBarrier.Content.TASKS, () -> subscribe(context, call.encoding()));
         } else if (OperatorOrders.has(type)) {
             desk.open(context);
             desk.take(context, type, call.member().orElseThrow());
@@ -144,7 +151,11 @@ public final class OperatorRoutes {
     }
 
     private void answer(RoutingContext context, Asked asked) {
-        OperatorCalls.answer(workers, context, asked.encoding(), body(asked, visible.sight(context)))
+        OperatorCalls.answer(
+                        workers,
+                        context,
+                        asked.encoding(),
+                        body(asked, visible.unfiltered(context), visible.sight(context)))
                 .onFailure(context::fail);
     }
 
@@ -158,10 +169,10 @@ public final class OperatorRoutes {
         }
     }
 
-    private Callable<Buffer> body(Asked asked, Sight sight) {
+    private Callable<Buffer> body(Asked asked, Published now, Sight sight) {
         SharedRendering.Writer writer = (published, bytes) -> bytes.write(
                 codec.encode(asked.encoding(), OperatorAnswers.to(asked.call(), master, chronicle, published)));
-        var now = loop.published();
+
         var rendering = rendering(asked, writer);
         return () -> rendering.of(now, sight).body();
     }

@@ -44,7 +44,12 @@ public final class OperatorStreams {
         }
 
         private Spoken state(SharedRendering rendering) {
-            var state = rendering.of(loop.published(), sight);
+            var now = loop.published();
+            if (!now.leads()) {
+                stream.close();
+                return Spoken.NOTHING;
+            }
+            var state = rendering.of(now, sight);
             shown = state.published().sequence();
             return Spoken.of(state.body());
         }

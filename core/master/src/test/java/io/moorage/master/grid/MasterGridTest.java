@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.turn.Released;
 import io.moorage.engine.turn.Turn;
+import io.moorage.grid.Attachment;
 import io.moorage.grid.GridMember;
 import io.moorage.grid.GridPort.Appended;
 import io.moorage.grid.RingBounds;
@@ -29,7 +30,7 @@ class MasterGridTest {
             ends.complete(why -> thread.execute(() -> onEnd.accept(why)));
             return silentMember(thread);
         };
-        try (var grid = new MasterGrid(Optional.of(starter), RingBounds.DEFAULT)) {
+        try (var grid = new MasterGrid(Optional.of(starter), RingBounds.DEFAULT, Attachment.Source.NONE)) {
             grid.start();
             grid.released(1, 0, turn(1));
             grid.released(1, 0, turn(2));
@@ -54,7 +55,7 @@ class MasterGridTest {
         GridStarter starter = (thread, onEnd) -> {
             throw new NoClassDefFoundError("com/example/Missing");
         };
-        try (var grid = new MasterGrid(Optional.of(starter), RingBounds.DEFAULT)) {
+        try (var grid = new MasterGrid(Optional.of(starter), RingBounds.DEFAULT, Attachment.Source.NONE)) {
             // when
             grid.start();
 

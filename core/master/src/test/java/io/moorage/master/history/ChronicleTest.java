@@ -20,6 +20,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.codec.CodecException;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
@@ -27,6 +28,7 @@ import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.Turn;
+import io.moorage.grid.Copy;
 import io.moorage.link.ToMaster.ReportedTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -301,5 +303,55 @@ class ChronicleTest {
         assertThat(chronicle.framework(FRAMEWORK).unreachable()).isEmpty();
         assertThat(heard).noneMatch(Happening.TaskAdded.class::isInstance);
         assertThat(chronicle.reregistered(AGENT)).contains(NOW);
+    }
+
+    @Test
+    void shouldRestoreFromPagesTheHistoryAsOfTheirTurn() throws CodecException {
+        // given
+        for (var id : List.of("early", "late", "active")) {
+            launch(id);
+            update(id, TaskState.TASK_STARTING);
+            update(id, TaskState.TASK_RUNNING);
+        }
+        update("early", TaskState.TASK_FINISHED);
+        turn(new LiveChange.TaskForgotten(key("early"), AGENT));
+        var cut = new Copy(1, turns, 0, state);
+        var completed = chronicle.framework(FRAMEWORK).completed();
+        update("late", TaskState.TASK_FINISHED);
+        turn(new LiveChange.TaskForgotten(key("late"), AGENT));
+
+        // when
+        var pages = new ArrayList<HistoryPage>();
+        for (var page : HistoryPages.of(chronicle, cut)) {
+            pages.add(HistoryPage.CODEC.decode(page.encode()));
+        }
+        var standby = new Chronicle((from, happening) -> {});
+        HistoryPages.restore(standby, cut.state(), pages);
+
+        // then
+        var active = state.agent(AGENT).orElseThrow().tasks().get(key("active"));
+        assertThat(standby.framework(FRAMEWORK).completed()).hasSize(1).isEqualTo(completed);
+        assertThat(standby.story(active).statuses())
+                .hasSize(2)
+                .isEqualTo(chronicle.story(active).statuses());
+    }
+
+    @Test
+    void shouldReportWhatChangedOnAnInheritedAgentWhenItReturns() {
+        // given
+        launch("started");
+        chronicle.began();
+        turn(new LiveChange.EpochStarted(EPOCH, Map.of(AGENT, NOW)));
+        heard.clear();
+
+        // when
+        turn(connected(
+                new ReportedTask(FRAMEWORK, task("started"), TaskState.TASK_RUNNING),
+                new ReportedTask(FRAMEWORK, task("new"), TaskState.TASK_RUNNING)));
+
+        // then
+        assertThat(heard)
+                .extracting(happening -> happening.getClass().getSimpleName())
+                .containsExactlyInAnyOrder("TaskUpdated", "TaskAdded", "AgentAdded");
     }
 }

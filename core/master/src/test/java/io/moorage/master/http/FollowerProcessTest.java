@@ -7,6 +7,7 @@ import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.moorage.engine.turn.Released;
+import io.moorage.grid.Attachment;
 import io.moorage.grid.Copy;
 import io.moorage.grid.RingBounds;
 import io.moorage.grid.hazelcast.GridConfig;
@@ -87,7 +88,8 @@ class FollowerProcessTest {
                                 cluster, "127.0.0.1", gridPort, List.of("127.0.0.1:" + gridPort), bounds.entriesMax()),
                         thread,
                         onEnd)),
-                bounds);
+                bounds,
+                Attachment.Source.NONE);
         grid.start();
         Eventually.so("the leader's member runs", () -> members() == 1);
         scene.observe(this::released);

@@ -52,4 +52,12 @@ class SharedRenderingTest {
         // then
         assertThat(rendering.notBefore(published.get()).body()).hasToString("2");
     }
+
+    @Test
+    void shouldRenderTheRequestedStateIfTheLeadershipEndedMeanwhile() {
+        var asked = new Published(Optional.of(new Epoch(new ClusterId("c"), 1)), 5, ClusterState.EMPTY);
+        var ended = new SharedRendering(() -> Published.NOTHING, (shown, bytes) -> {});
+
+        assertThat(ended.notBefore(asked).published()).isSameAs(asked);
+    }
 }

@@ -26,11 +26,12 @@ class StandbyTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private ServerSocket leader;
     private int port;
+    private volatile String address;
 
     @BeforeEach
     void listen() throws Exception {
         leader = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        var address = "127.0.0.1:" + leader.getLocalPort();
+        address = "127.0.0.1:" + leader.getLocalPort();
         var standby = new Standby(vertx, () -> false, () -> Optional.of(address), Optional.empty());
         var router = Router.router(vertx);
         router.route().handler(standby::handle);
@@ -93,5 +94,22 @@ class StandbyTest {
 
         // then
         assertThat(answer.body()).isEqualTo("itself");
+    }
+
+    @Test
+    void shouldAbortAForwardedRequestWhenAnotherMasterIsElected() throws Exception {
+        // given a leader that received a request and does not respond
+        var response = client.sendAsync(
+                to("/v2/apps").POST(BodyPublishers.ofString("{}")).build(), BodyHandlers.ofString());
+        try (var connection = leader.accept()) {
+            assertThat(connection.getInputStream().read()).isNotNegative();
+
+            // when
+            address = "127.0.0.1:" + port;
+
+            // then
+            assertThat(response.get(20, TimeUnit.SECONDS).statusCode()).isEqualTo(503);
+            assertThat(response.get().body()).contains(UNKNOWN);
+        }
     }
 }

@@ -1,0 +1,146 @@
+package io.moorage.master;
+
+import io.moorage.api.Epoch;
+import io.moorage.codec.CodecException;
+import io.moorage.engine.turn.Released;
+import io.moorage.engine.turn.Turn;
+import io.moorage.grid.Copy;
+import io.moorage.grid.FollowerCopy;
+import io.moorage.master.grid.GridTunnels;
+import io.moorage.master.grid.MasterGrid;
+import io.moorage.master.history.Chronicle;
+import io.moorage.master.history.HistoryPage;
+import io.moorage.master.history.HistoryPages;
+import io.moorage.master.http.EventRing;
+import io.moorage.master.http.StandbyReads;
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.peers.Peers;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects a master's event streams and task history to the grid. The leader feeds all three from its turns; a standby
+ * feeds the first two from the leader's ring.
+ */
+final class StateReplication implements FollowerCopy.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(StateReplication.class);
+    private static final long CHECK_MILLIS = 250;
+
+    private final Vertx vertx;
+    private final MasterLoop loop;
+    private final Peers peers;
+    private final Chronicle chronicle;
+    private final EventRing events;
+    private final GridMembers members;
+    private final MasterGrid grid;
+    private final StandbyReads reads;
+    private final AtomicBoolean started = new AtomicBoolean();
+    private long commandBefore;
+
+    StateReplication(
+            Vertx vertx, MasterConfig config, DataDirectory data, MasterLoop loop, Peers peers, Chronicle chronicle) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.peers = peers;
+        this.chronicle = chronicle;
+        var limits = config.limits();
+        events = new EventRing(limits.eventTurnsMax(), limits.eventChangesMax());
+        members = new GridMembers(config, data, peers, new GridTunnels(vertx, peers));
+        grid = new MasterGrid(
+                config.gridPort() == 0 ? Optional.empty() : Optional.of(members),
+                limits.ring(),
+                cut -> HistoryPages.of(chronicle, cut));
+        reads = new StandbyReads(vertx, peers, loop, events);
+    }
+
+    EventRing events() {
+        return events;
+    }
+
+    MasterGrid grid() {
+        return grid;
+    }
+
+    StandbyReads reads() {
+        return reads;
+    }
+
+    void mount(Router router) {
+        router.get(GridTunnels.PATH).handler(members.tunnels()::handle);
+        router.get(StandbyReads.PATH).handler(reads::position);
+    }
+
+    /** Starts the grid once the master is ready, or its group has a leader: earlier, it would slow down the start. */
+    void start(CompletableFuture<Void> ready) {
+        var unused = ready.thenRun(this::startGrid);
+        vertx.setPeriodic(CHECK_MILLIS, timer -> check());
+    }
+
+    private void startGrid() {
+        if (started.compareAndSet(false, true)) {
+            grid.start();
+        }
+    }
+
+    private void check() {
+        if (!peers.others().isEmpty() && peers.leader().isPresent()) {
+            startGrid();
+        }
+        if (members.renamed()) {
+            grid.restart();
+        }
+        if (!loop.readable().leads() && !loop.holdsLease()) {
+            events.disconnect();
+        }
+        reads.check(position -> grid.follow(position.term(), !reads.keepsUp(), this));
+    }
+
+    /** On the loop: this master leads, after that command of the registry. */
+    void began(Epoch epoch, long lastCommand) {
+        commandBefore = lastCommand;
+        events.began(epoch);
+        chronicle.began();
+    }
+
+    /** On the loop. The grid comes last, because its pages include the history of this turn. */
+    void released(Epoch epoch, Released released) {
+        record(released.turn());
+        grid.released(epoch.term(), commandBefore, released);
+    }
+
+    private void record(Turn turn) {
+        events.released(turn);
+        chronicle.released(turn, Instant.now());
+    }
+
+    @Override
+    public void loaded(Copy copy, List<byte[]> attachments) throws CodecException {
+        var history = new ArrayList<HistoryPage>();
+        for (var bytes : attachments) {
+            history.add(HistoryPage.CODEC.decode(bytes));
+        }
+        LOG.info("Loaded the leader's state from the grid at turn {} of term {}.", copy.sequence(), copy.term());
+        loop.followed(copy, () -> {
+            HistoryPages.restore(chronicle, copy.state(), history);
+            events.restart(copy.term(), copy.sequence());
+        });
+    }
+
+    @Override
+    public void applied(Copy copy, List<Turn> turns) {
+        loop.followed(copy, () -> turns.forEach(this::record));
+    }
+
+    @Override
+    public void broken(String reason) {
+        LOG.warn("Cannot follow the leader's state; forwarding reads until the next election. {}", reason);
+    }
+}
