@@ -45,7 +45,7 @@ public final class AgentOperator {
     private static final Duration ORDERS_TAKE = Duration.ofMinutes(1);
 
     private final SimWorld world;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final List<SimAgent> agents;
     private final Map<AgentId, Promise> confirmed = new LinkedHashMap<>();
     private final Map<Resource, AgentId> kept = new HashMap<>();
@@ -70,11 +70,11 @@ public final class AgentOperator {
         }
     }
 
-    AgentOperator(SimWorld world, SimMaster master, List<SimAgent> agents) {
+    AgentOperator(SimWorld world, SimMasters masters, List<SimAgent> agents) {
         this.world = world;
-        this.master = master;
+        this.masters = masters;
         this.agents = agents;
-        maintenance = new MaintenanceOperator(world, master, agents);
+        maintenance = new MaintenanceOperator(world, masters, agents);
     }
 
     public MaintenanceOperator maintenance() {
@@ -129,7 +129,7 @@ public final class AgentOperator {
 
     private void convert(AgentId id, ResourceOperation change, Runnable onConfirm) {
         world.trace("operator: on %s, %s", id.value(), change);
-        master.operate(ticket -> new Command.ConvertResources(ticket, id, change), onConfirm);
+        masters.current().operate(ticket -> new Command.ConvertResources(ticket, id, change), onConfirm);
     }
 
     private static Resource volume(String id) {
@@ -144,7 +144,8 @@ public final class AgentOperator {
     }
 
     private Resources own(AgentId id) {
-        return master.released()
+        return masters.current()
+                .released()
                 .flatMap(state -> state.decided().agent(id))
                 .map(agent -> agent.converted().reserved(OWN.role()))
                 .orElse(Resources.NONE);
@@ -182,7 +183,7 @@ public final class AgentOperator {
 
     private void order(AgentId id, Promise promise, Function<Ticket, Command> command) {
         long number = ++orders;
-        master.operate(command, () -> {
+        masters.current().operate(command, () -> {
             if (promise == Promise.GONE || number > undone.getOrDefault(id, 0L)) {
                 confirmed.merge(id, promise, (one, other) -> one.compareTo(other) > 0 ? one : other);
             }
@@ -194,7 +195,7 @@ public final class AgentOperator {
         world.trace("operator: reactivates %s", id.value());
         confirmed.computeIfPresent(id, (key, promise) -> promise == Promise.GONE ? promise : null);
         undone.put(id, ++orders);
-        master.operate(ticket -> new Command.ReactivateAgent(ticket, id), () -> {});
+        masters.current().operate(ticket -> new Command.ReactivateAgent(ticket, id), () -> {});
     }
 
     /** Gives no more orders; what was ordered may take effect for a while still. */
@@ -208,7 +209,7 @@ public final class AgentOperator {
         maintenance.undo();
         if (!allActive()) {
             agents.stream().flatMap(agent -> agent.agentId().stream()).forEach(this::giveBack);
-            master.released().stream()
+            masters.current().released().stream()
                     .flatMap(state -> state.decided().agents().values().stream())
                     .filter(agent -> !agent.gone() && agent.deactivatedAt().isPresent())
                     .forEach(agent -> reactivate(agent.id()));
@@ -229,7 +230,8 @@ public final class AgentOperator {
         return !reserved
                 && maintenance.undone()
                 && !world.now().isBefore(settled)
-                && master.released()
+                && masters.current()
+                        .released()
                         .filter(state -> state.decided().agents().values().stream()
                                 .allMatch(agent ->
                                         agent.gone() || agent.deactivatedAt().isEmpty()))

@@ -46,6 +46,12 @@ public enum Bug {
     ASKS_TO_LEAVE_ONCE,
     /** What became of an operation is told once, whether it was acknowledged or not. */
     TELLS_OPERATIONS_ONCE,
+    /** A master writes to the grid under the newest term instead of its own. */
+    WRITES_UNDER_NEWEST_TERM,
+    /** A leader releases turns without checking its lease. */
+    IGNORES_LEASE,
+    /** A new leader answers reads although it does not know the tasks of some agents. */
+    SERVES_INCOMPLETE_STATE,
     /** A page of the grid is read as it is now, not as it was in the cut that the manifest names. */
     TEARS_PAGES
 }

@@ -36,7 +36,7 @@ final class Invariants {
     static final PluginId VOLUMES = new PluginId("volumes");
 
     private final SimWorld world;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final List<SimAgent> agents;
     private final Map<PluginId, String> confirmed = new HashMap<>();
     private final Map<SimAgent, List<ContainerConfig>> looked = new IdentityHashMap<>();
@@ -47,9 +47,9 @@ final class Invariants {
     private final StarvationInvariant starvation = new StarvationInvariant(OfferRules.of(SimCluster.ALLOCATION));
     private final RulesInvariant rules = new RulesInvariant(OfferRules.of(SimCluster.ALLOCATION));
 
-    Invariants(SimWorld world, SimMaster master, List<SimAgent> agents) {
+    Invariants(SimWorld world, SimMasters masters, List<SimAgent> agents) {
         this.world = world;
-        this.master = master;
+        this.masters = masters;
         this.agents = agents;
     }
 
@@ -85,7 +85,7 @@ final class Invariants {
         quotas.brokenBy(turn).ifPresent(sentence -> {
             throw world.broken(sentence);
         });
-        preemptions.brokenBy(turn, world.now(), master::decidedAt).ifPresent(sentence -> {
+        preemptions.brokenBy(turn, world.now(), masters.current()::decidedAt).ifPresent(sentence -> {
             throw world.broken(sentence);
         });
         optimistic.brokenBy(turn).ifPresent(sentence -> {
@@ -207,7 +207,7 @@ final class Invariants {
 
     /** The answer left: from now on every image of the registry has it, or something later. */
     void confirmed(PluginId plugin, int count) {
-        var image = master.image().decided().plugin(plugin).entries().get(KeepRunning.WANTED);
+        var image = masters.current().image().decided().plugin(plugin).entries().get(KeepRunning.WANTED);
         if (image == null) {
             throw world.broken("I3: plugin '%s' confirmed %d tasks before the change was committed."
                     .formatted(plugin.value(), count));
@@ -217,7 +217,7 @@ final class Invariants {
 
     /** The first view that differs from what runs; empty when all agree. */
     Optional<String> disagreement(Set<PluginId> plugins) {
-        var released = master.released();
+        var released = masters.current().released();
         if (released.isEmpty()) {
             return Optional.of("there is no leader");
         }

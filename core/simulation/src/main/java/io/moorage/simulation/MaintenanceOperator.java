@@ -25,16 +25,16 @@ import java.util.stream.Stream;
  */
 public final class MaintenanceOperator {
     private final SimWorld world;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final List<SimAgent> agents;
     private final Set<MachineId> confirmed = new HashSet<>();
     private final Map<MachineId, Long> undone = new HashMap<>();
     private final Map<AgentId, Set<?>> over = new HashMap<>();
     private long orders;
 
-    MaintenanceOperator(SimWorld world, SimMaster master, List<SimAgent> agents) {
+    MaintenanceOperator(SimWorld world, SimMasters masters, List<SimAgent> agents) {
         this.world = world;
-        this.master = master;
+        this.masters = masters;
         this.agents = agents;
     }
 
@@ -70,14 +70,14 @@ public final class MaintenanceOperator {
         var schedule = machines.isEmpty()
                 ? MaintenanceSchedule.NONE
                 : new MaintenanceSchedule(List.of(new MaintenanceWindow(machines, unavailability)));
-        master.operate(ticket -> new Command.UpdateMaintenanceSchedule(ticket, schedule), () -> {});
+        masters.current().operate(ticket -> new Command.UpdateMaintenanceSchedule(ticket, schedule), () -> {});
     }
 
     public void down(SimAgent agent) {
         var machine = machine(agent);
         world.trace("operator: takes machine %s down", machine);
         long number = ++orders;
-        master.operate(ticket -> new Command.StartMaintenance(ticket, List.of(machine)), () -> {
+        masters.current().operate(ticket -> new Command.StartMaintenance(ticket, List.of(machine)), () -> {
             if (number > undone.getOrDefault(machine, 0L)) {
                 confirmed.add(machine);
             }
@@ -92,7 +92,7 @@ public final class MaintenanceOperator {
         world.trace("operator: brings machine %s up", machine);
         confirmed.remove(machine);
         undone.put(machine, ++orders);
-        master.operate(ticket -> new Command.StopMaintenance(ticket, List.of(machine)), () -> {});
+        masters.current().operate(ticket -> new Command.StopMaintenance(ticket, List.of(machine)), () -> {});
     }
 
     private List<MachineId> down() {
@@ -100,7 +100,7 @@ public final class MaintenanceOperator {
     }
 
     private Optional<Maintenance> maintenance() {
-        return master.released().map(state -> state.decided().maintenance());
+        return masters.current().released().map(state -> state.decided().maintenance());
     }
 
     /** Brings all up and cancels what is planned. */

@@ -36,18 +36,26 @@ public final class RandomWorld {
      * @throws AssertionError if an invariant does not hold; the message includes the seed and the trace
      */
     public static SimWorld live(long seed) {
-        return live(seed, Optional.empty());
+        return live(seed, Optional.empty(), 1);
     }
 
     /** The same, with an allocator that decides away from the loop. */
     public static SimWorld live(long seed, SnapshotAllocator allocator) {
-        return live(seed, Optional.of(allocator));
+        return live(seed, Optional.of(allocator), 1);
     }
 
-    private static SimWorld live(long seed, Optional<SnapshotAllocator> allocator) {
+    /** The same, with three masters that share a grid and fail over. */
+    static SimWorld withThreeMasters(long seed) {
+        return live(seed, Optional.empty(), 3);
+    }
+
+    private static SimWorld live(long seed, Optional<SnapshotAllocator> allocator, int masters) {
         var features = Feature.drawnFrom(seed);
         boolean quotas = features.contains(Feature.QUOTAS);
-        var cluster = cluster(seed, features);
+        var cluster = cluster(seed, features, masters);
+        if (masters > 1 && cluster.grid().isEmpty()) {
+            cluster.withFollower();
+        }
         allocator.ifPresent(cluster::allocatedBy);
         cluster.boot();
         var world = cluster.world();
@@ -131,8 +139,8 @@ public final class RandomWorld {
         return world;
     }
 
-    private static SimCluster cluster(long seed, Set<Feature> features) {
-        var cluster = new SimCluster(seed, 3)
+    private static SimCluster cluster(long seed, Set<Feature> features, int masters) {
+        var cluster = new SimCluster(seed, 3, masters)
                 .keepRunning(
                         "steady", features.contains(Feature.QUOTAS) ? SHOP : Role.DEFAULT, "run", Duration.ofDays(7))
                 .keepRunning("flaky", "exit 7 40")

@@ -38,7 +38,7 @@ public final class SimAgent implements SimLink.End {
 
     private final SimWorld world;
     private final SimNetwork network;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final String name;
     private AgentInfo info;
     private final SimHost host;
@@ -60,12 +60,12 @@ public final class SimAgent implements SimLink.End {
     SimAgent(
             SimWorld world,
             SimNetwork network,
-            SimMaster master,
+            SimMasters masters,
             AgentInfo info,
             Function<TaskInfo, Optional<SimHost.Ending>> behaviour) {
         this.world = world;
         this.network = network;
-        this.master = master;
+        this.masters = masters;
         this.name = info.hostname();
         this.info = info;
         this.host = new SimHost(world, name, behaviour);
@@ -195,10 +195,10 @@ public final class SimAgent implements SimLink.End {
             if (mine != life || !links.isEmpty()) {
                 return;
             }
-            if (network.isReachable(name) && master.listening()) {
-                var link = network.connect(name, this, master.links());
+            if (network.isReachable(name) && masters.current().listening()) {
+                var link = network.connect(name, this, masters.current().links());
                 links.put(link.id(), link);
-                master.links().accepted(link);
+                masters.current().links().accepted(link);
                 handle(new AgentInput.LinkOpened(link.id()));
             } else {
                 dial();

@@ -2,6 +2,7 @@ package io.moorage.simulation;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
+import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
 import io.moorage.api.Reservation;
@@ -15,6 +16,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.turn.Turn;
 import io.moorage.grid.Copy;
 import io.moorage.link.Capabilities;
 import io.moorage.wire.Encoding;
@@ -27,12 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One master and some agents in one seeded world. Time is advanced by {@link #run} and {@link #runUntil}; after each step the
+ * Masters and agents in one seeded world. Time is advanced by {@link #run} and {@link #runUntil}; after each step the
  * invariants are checked.
  *
  * <pre>
@@ -55,7 +58,7 @@ public final class SimCluster {
 
     private final SimWorld world;
     private final SimNetwork network;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final List<SimAgent> agents = new ArrayList<>();
     private final Map<PluginId, SchedulerFactory> factories = new LinkedHashMap<>();
     private final Map<PluginId, Integer> confirmed = new HashMap<>();
@@ -67,9 +70,15 @@ public final class SimCluster {
     private Optional<AgentOperator> agentOperator = Optional.empty();
 
     public SimCluster(long seed, int agentCount) {
+        this(seed, agentCount, 1);
+    }
+
+    /** A cluster of that many masters; they share a grid after {@link #withFollower}. */
+    public SimCluster(long seed, int agentCount, int masterCount) {
         world = new SimWorld(seed);
         network = new SimNetwork(world);
-        master = new SimMaster(world, EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER));
+        masters = new SimMasters(
+                world, EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER), masterCount, agents);
         for (int i = 0; i < agentCount; i++) {
             addAgent(
                     new AgentInfo(
@@ -83,11 +92,10 @@ public final class SimCluster {
                             Capabilities.AGENT),
                     SimHost::asCommandSays);
         }
-        invariants = new Invariants(world, master, agents);
-        master.observe((epoch, turn) -> {
+        invariants = new Invariants(world, masters, agents);
+        observe((epoch, turn) -> {
             invariants.released(turn);
             agentOperator.ifPresent(one -> one.released(turn));
-            follower.ifPresent(second -> second.released(epoch.term(), turn.number(), turn.after()));
         });
     }
 
@@ -105,8 +113,18 @@ public final class SimCluster {
         return network;
     }
 
+    /** Returns the master that was elected last. */
     public SimMaster master() {
-        return master;
+        return masters.current();
+    }
+
+    SimMasters masters() {
+        return masters;
+    }
+
+    /** Calls the observer with each turn that any master releases. */
+    void observe(BiConsumer<Epoch, Turn> observer) {
+        masters.all().forEach(one -> one.observe(observer));
     }
 
     public List<SimAgent> agents() {
@@ -115,13 +133,13 @@ public final class SimCluster {
 
     /** This one decides who is offered what, away from the loop; before {@link #boot}. */
     public SimCluster allocatedBy(SnapshotAllocator allocator) {
-        master.allocatedBy(allocator);
+        masters.all().forEach(one -> one.allocatedBy(allocator));
         return this;
     }
 
     /** One more, not started yet; its host's name is its own among the agents. */
     public SimAgent addAgent(AgentInfo info, Function<TaskInfo, Optional<SimHost.Ending>> behaviour) {
-        var agent = new SimAgent(world, network, master, info, behaviour);
+        var agent = new SimAgent(world, network, masters, info, behaviour);
         agents.add(agent);
         return agent;
     }
@@ -138,7 +156,7 @@ public final class SimCluster {
     public SimCluster keepRunning(String name, Role role, String command, Duration failoverTimeout) {
         var factory = new KeepRunning(name, role, command, Resources.of(0.5, 64, 0), failoverTimeout);
         factories.put(new PluginId(name), factory);
-        master.plugin(new PluginId(name), factory);
+        host(new PluginId(name), factory);
         return this;
     }
 
@@ -174,7 +192,7 @@ public final class SimCluster {
     private SimCluster keepRunning(Choosy choosy) {
         var id = new PluginId(choosy.keeper().name());
         factories.put(id, choosy);
-        master.plugin(id, choosy);
+        host(id, choosy);
         return this;
     }
 
@@ -191,22 +209,22 @@ public final class SimCluster {
 
     /** Hosts any scheduler, such as one of those that are shipped. */
     public SimCluster host(PluginId id, SchedulerFactory factory) {
-        master.plugin(id, factory);
+        masters.all().forEach(one -> one.plugin(id, factory));
         return this;
     }
 
     /** A plugin that keeps tasks running while its operator wants it, which at first is not so. */
     public SimCluster withOperator(String name) {
         var id = new PluginId(name);
-        master.plugin(id, new KeepRunning(name, Role.DEFAULT, "run", Resources.of(0.5, 64, 0), Duration.ofDays(7)));
-        operator = Optional.of(new SimOperator(world, master, id));
-        master.operatedBy(operator.get());
+        host(id, new KeepRunning(name, Role.DEFAULT, "run", Resources.of(0.5, 64, 0), Duration.ofDays(7)));
+        operator = Optional.of(new SimOperator(world, masters, id));
+        masters.all().forEach(one -> one.operatedBy(operator.get()));
         return this;
     }
 
     /** A framework that knows nothing of Moorage, over Mesos' scheduler API. */
     public SimCluster withHttpScheduler(Encoding encoding) {
-        http = Optional.of(new SimHttpScheduler(world, master, "http", encoding));
+        http = Optional.of(new SimHttpScheduler(world, masters, "http", encoding));
         return this;
     }
 
@@ -216,7 +234,7 @@ public final class SimCluster {
 
     /** Somebody who drains, deactivates and gives up agents. */
     public SimCluster withAgentOperator() {
-        agentOperator = Optional.of(new AgentOperator(world, master, agents));
+        agentOperator = Optional.of(new AgentOperator(world, masters, agents));
         return this;
     }
 
@@ -233,15 +251,15 @@ public final class SimCluster {
      * run.
      */
     public boolean request(PluginId id, Request request, Consumer<Response> onResponse) {
-        master.plugin(id).ifPresent(plugin -> plugin.request(request, onResponse));
-        return master.plugin(id).isPresent();
+        master().plugin(id).ifPresent(plugin -> plugin.request(request, onResponse));
+        return master().plugin(id).isPresent();
     }
 
     /** A grid beside the master, and a second master that follows it from the start. */
     public SimCluster withFollower() {
         grid = Optional.of(new SimGrid(world, SimMaster.RING.entriesMax()));
-        follower = Optional.of(new SimFollower(world, grid.get()));
-        master.writeTo(grid.get());
+        follower = Optional.of(new SimFollower(world, grid.get(), masters.invariant()));
+        masters.share(grid.get());
         return this;
     }
 
@@ -253,19 +271,21 @@ public final class SimCluster {
         return follower;
     }
 
-    /** Whether the follower, if any, is where the leader is. */
+    /** Whether the follower and the standbys, if any, have the leader's state. */
     public boolean followed() {
-        return follower.isEmpty() || follower.get().copy().map(Copy::state).equals(master.released());
+        return follower.isEmpty()
+                || (masters.inSync() && follower.get().copy().map(Copy::state).equals(master().published()));
     }
 
     List<PluginId> plugins() {
-        return List.copyOf(master.pluginIds());
+        return List.copyOf(master().pluginIds());
     }
 
     /** Makes an edge wrong in one way. */
     public SimCluster seed(Bug bug) {
         world.trace("-- seeded bug %s", bug);
-        master.seed(bug);
+        masters.all().forEach(one -> one.seed(bug));
+        masters.invariant().seed(bug);
         agents.forEach(agent -> agent.seed(bug));
         grid.ifPresent(shared -> shared.seed(bug));
         operator.ifPresent(one -> one.seed(bug));
@@ -273,7 +293,7 @@ public final class SimCluster {
     }
 
     public SimCluster boot() {
-        master.boot();
+        masters.all().forEach(SimMaster::boot);
         agents.forEach(SimAgent::boot);
         follower.ifPresent(SimFollower::boot);
         operator.ifPresent(SimOperator::begin);
@@ -284,7 +304,7 @@ public final class SimCluster {
     /** Asks a framework for so many tasks; what was answered is never to be forgotten (I3). */
     public void want(String name, int count) {
         var id = new PluginId(name);
-        master.plugin(id).ifPresent(plugin -> {
+        master().plugin(id).ifPresent(plugin -> {
             world.trace("client: wants %d of %s", count, name);
             plugin.request(
                     new Request("POST", "/" + name, Map.of(), Map.of(), Blob.utf8(Integer.toString(count))),
@@ -331,7 +351,7 @@ public final class SimCluster {
     public void heal() {
         world.trace("-- healing");
         network.heal();
-        master.boot();
+        masters.all().forEach(SimMaster::boot);
         agents.forEach(SimAgent::boot);
         grid.ifPresent(shared -> shared.losesAnswers(0));
         follower.ifPresent(SimFollower::boot);
@@ -347,7 +367,7 @@ public final class SimCluster {
             awaitAgreement(until, within);
             run(AGREED_FOR);
         } while (disagreement().isPresent());
-        master.lookAtAllocation();
+        master().lookAtAllocation();
     }
 
     private void awaitAgreement(Instant until, Duration within) {

@@ -1,12 +1,9 @@
 package io.moorage.simulation;
 
-import io.moorage.engine.state.ClusterState;
 import io.moorage.grid.Copy;
 import io.moorage.grid.FollowerCopy;
 import io.moorage.grid.GridPort;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,23 +14,17 @@ import java.util.Set;
 public final class SimFollower {
     private static final Duration TERM_LOOK = Duration.ofMillis(100);
 
-    private record Place(long term, long turn) {}
-
     private final SimWorld world;
     private final SimGrid grid;
-    private final Map<Place, ClusterState> released = new HashMap<>();
+    private final FailoverInvariant invariant;
     private Optional<FollowerCopy> follower = Optional.empty();
     private long term = -1;
     private int life;
 
-    SimFollower(SimWorld world, SimGrid grid) {
+    SimFollower(SimWorld world, SimGrid grid, FailoverInvariant invariant) {
+        this.invariant = invariant;
         this.world = world;
         this.grid = grid;
-    }
-
-    /** What the leader released, to compare with. */
-    void released(long leadersTerm, long turn, ClusterState state) {
-        released.put(new Place(leadersTerm, turn), state);
     }
 
     void boot() {
@@ -43,7 +34,7 @@ public final class SimFollower {
         world.trace("follower: starts");
         int mine = ++life;
         term = -1;
-        var port = grid.port(() -> life == mine);
+        var port = grid.port(() -> life == mine, Runnable::run);
         var copy = new FollowerCopy(port, new FollowerCopy.Listener() {
             @Override
             public void changed(Copy now) {
@@ -75,14 +66,8 @@ public final class SimFollower {
 
     /** What a copy has wrong stays so, and a later look finds it. */
     private void check(Copy copy) {
-        if (!world.reachClosely("copy changed")) {
-            return;
-        }
-        var leaders = released.get(new Place(copy.term(), copy.sequence()));
-        if (!copy.state().equals(leaders)) {
-            throw world.broken(
-                    "The follower's state at turn %d of term %d differs from the leader's:\n%s\ninstead of\n%s"
-                            .formatted(copy.sequence(), copy.term(), copy.state(), leaders));
+        if (world.reachClosely("copy changed")) {
+            invariant.requirePublished(copy);
         }
     }
 

@@ -27,6 +27,7 @@ public final class SimGrid {
     private final List<Port> ports = new ArrayList<>();
     private final Set<Bug> bugs = EnumSet.noneOf(Bug.class);
     private double unknown;
+    private long newestTerm;
 
     private static final class Ring {
         final NavigableMap<Long, byte[]> entries = new TreeMap<>();
@@ -50,9 +51,9 @@ public final class SimGrid {
         unknown = percent / 100.0;
     }
 
-    /** The grid as a process sees it while it lives. */
-    GridPort port(BooleanSupplier alive) {
-        var port = new Port(alive);
+    /** The grid as a process sees it while it lives; {@code process} runs its callbacks. */
+    GridPort port(BooleanSupplier alive, Consumer<Runnable> process) {
+        var port = new Port(alive, process);
         ports.removeIf(old -> !old.alive.getAsBoolean());
         ports.forEach(old -> old.tell(old.onJoin));
         ports.add(port);
@@ -75,6 +76,30 @@ public final class SimGrid {
         }
     }
 
+    /** All members die at once, with all their data. */
+    void loseEverything() {
+        world.trace("grid: all data is lost");
+        world.reach("fault grid lost");
+        rings.clear();
+        pages.clear();
+        ports.forEach(port -> port.tell(port.onLoss));
+    }
+
+    /** Returns the term that a write goes to: the writer's own, unless a bug is seeded. */
+    private long written(long term, String what) {
+        newestTerm = Math.max(newestTerm, term);
+        if (term < newestTerm) {
+            world.reach("late grid " + what);
+        }
+        return bugs.contains(Bug.WRITES_UNDER_NEWEST_TERM) ? newestTerm : term;
+    }
+
+    private String written(String key) {
+        int slash = key.indexOf('/');
+        return written(Long.parseLong(key.substring(0, slash)), key.endsWith("manifest") ? "manifest" : "page")
+                + key.substring(slash);
+    }
+
     private Ring ring(long term) {
         return rings.computeIfAbsent(term, number -> new Ring());
     }
@@ -85,10 +110,12 @@ public final class SimGrid {
 
     private final class Port implements GridPort {
         private final BooleanSupplier alive;
+        private final Consumer<Runnable> process;
         private final List<Runnable> onLoss = new ArrayList<>();
         private final List<Runnable> onJoin = new ArrayList<>();
 
-        Port(BooleanSupplier alive) {
+        Port(BooleanSupplier alive, Consumer<Runnable> process) {
+            this.process = process;
             this.alive = alive;
         }
 
@@ -104,7 +131,7 @@ public final class SimGrid {
                     world.reach("fault grid append of unknown fate");
                 }
                 if (told || world.chance(0.5)) {
-                    add(ring(term), entries);
+                    add(ring(written(term, "append")), entries);
                 }
                 long newest = ring(term).newest;
                 after(hop(), () -> done.accept(told ? new Appended.Done(newest) : new Appended.Unknown("no answer")));
@@ -147,7 +174,10 @@ public final class SimGrid {
         @Override
         public void setPages(Map<String, byte[]> some, Consumer<Boolean> done) {
             boolean told = !world.chance(unknown);
-            each(some.keySet(), key -> pages.put(key, Objects.requireNonNull(some.get(key))), () -> done.accept(told));
+            each(
+                    some.keySet(),
+                    key -> pages.put(written(key), Objects.requireNonNull(some.get(key))),
+                    () -> done.accept(told));
         }
 
         @Override
@@ -229,7 +259,7 @@ public final class SimGrid {
         public void after(Duration delay, Runnable action) {
             world.after(delay, () -> {
                 if (alive.getAsBoolean()) {
-                    action.run();
+                    process.accept(action);
                 }
             });
         }

@@ -37,7 +37,7 @@ final class SimHttpScheduler {
     private static final Duration RECONCILE_EVERY = Duration.ofSeconds(30);
 
     private final SimWorld world;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final String name;
     private final Encoding encoding;
     private final String labels;
@@ -53,9 +53,9 @@ final class SimHttpScheduler {
     private long made;
     private long streams;
 
-    SimHttpScheduler(SimWorld world, SimMaster master, String name, Encoding encoding) {
+    SimHttpScheduler(SimWorld world, SimMasters masters, String name, Encoding encoding) {
         this.world = world;
-        this.master = master;
+        this.masters = masters;
         this.name = name;
         this.encoding = encoding;
         labels = world.below(3) == 0 ? SLICES : "";
@@ -86,7 +86,7 @@ final class SimHttpScheduler {
         var call = message(
                 "{\"framework_id\":{\"value\":\"%s\"},\"type\":\"KILL\",\"kill\":{\"task_id\":{\"value\":\"%s\"}}}"
                         .formatted(frameworkId.orElseThrow(), task));
-        master.call(through(call, "scheduler.Call"), stream);
+        masters.current().call(through(call, "scheduler.Call"), stream);
     }
 
     boolean subscribed() {
@@ -123,7 +123,7 @@ final class SimHttpScheduler {
                         .formatted(id, name, inner + labels));
         streamId = "%s-%d".formatted(name, mine);
         welcome = false;
-        stream = master.subscribe(this, call, streamId);
+        stream = masters.current().subscribe(this, call, streamId);
         // A stream on which nothing came is given up; so is an attempt that no master took.
         var patience = stream.isPresent() ? HEARTBEATS_MISSED : Duration.ofSeconds(1);
         world.after(patience, () -> {
@@ -147,7 +147,8 @@ final class SimHttpScheduler {
         welcome = false;
         streams++;
         broken.ifPresent(incarnation -> world.after(
-                world.skewed(Duration.ofMillis(1), Duration.ofSeconds(60)), () -> master.streamEnded(incarnation)));
+                world.skewed(Duration.ofMillis(1), Duration.ofSeconds(60)),
+                () -> masters.current().streamEnded(incarnation)));
         world.after(world.skewed(Duration.ofMillis(10), Duration.ofSeconds(20)), this::subscribeIfNeeded);
     }
 
@@ -250,7 +251,7 @@ final class SimHttpScheduler {
         world.reach("wire status " + state);
         if (status.text("reason").filter("REASON_RECONCILIATION"::equals).isEmpty()) {
             var uuid = status.bytes("uuid").map(bytes -> Base64.getEncoder().encodeToString(bytes.toBytes()));
-            master.ends()
+            masters.ends()
                     .brokenBy(new TaskId(task), TaskState.valueOf(state), uuid)
                     .ifPresent(sentence -> {
                         throw world.broken(sentence);
@@ -299,7 +300,7 @@ final class SimHttpScheduler {
         var call = message(
                 "{\"framework_id\":{\"value\":\"%s\"},\"type\":\"%s\"%s}".formatted(frameworkId.get(), type, more));
         world.reach("wire call " + type);
-        master.call(through(call, "scheduler.Call"), streamId);
+        masters.current().call(through(call, "scheduler.Call"), streamId);
     }
 
     private Message message(String json) {

@@ -1,6 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationState;
@@ -31,7 +30,6 @@ import io.moorage.engine.turn.Leadership;
 import io.moorage.engine.turn.Released;
 import io.moorage.engine.turn.Turn;
 import io.moorage.grid.RingBounds;
-import io.moorage.grid.TermWriter;
 import io.moorage.wire.Message;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,11 +62,12 @@ public final class SimMaster {
     private Optional<SimStreams> streams = Optional.empty();
     private BiConsumer<Epoch, Turn> observer = (epoch, turn) -> {};
     private final Map<Ticket, Runnable> confirmations = new HashMap<>();
-    private Optional<SimGrid> grid = Optional.empty();
-    private Optional<TermWriter> writer = Optional.empty();
+    private final SimMasters masters;
+    private Optional<SimReplication> replication = Optional.empty();
+    private SimProcess process;
     private final AllocationCheck allocation;
     private final ExplanationCheck explanations;
-    private final EndInvariant ends = new EndInvariant();
+
     private final InverseOfferInvariant inverseOffers = new InverseOfferInvariant();
     private final Set<Bug> bugs = EnumSet.noneOf(Bug.class);
     private final Set<StatusUuid> toldOperations = new HashSet<>();
@@ -79,21 +78,26 @@ public final class SimMaster {
     private long committedBefore;
     private long releasedDurable;
     private final ArrayDeque<byte[]> hurried = new ArrayDeque<>();
-    private Instant lastArrival = Instant.MIN;
+
     private boolean offersAsked;
     private boolean askedToLeave;
     private int life;
     private long starts;
 
-    SimMaster(SimWorld world, EngineConfig config) {
+    SimMaster(SimWorld world, EngineConfig config, SimRegistry.Disk disk, SimMasters masters) {
         this.world = world;
         this.config = config;
-        this.disk = new SimRegistry.Disk(new ClusterId("sim"));
+        this.disk = disk;
+        this.masters = masters;
+        this.process = new SimProcess(world);
         this.codec = new CountingCodec(world, change -> false);
         this.image = new DecidedImage(codec);
         this.allocators = new SimAllocators(world);
         this.links = new SimAgentLinks(
-                world, bugs, () -> leadership.map(Leadership::epoch), command -> post(() -> submit(command)));
+                world,
+                bugs,
+                () -> leadership.filter(current -> process.running()).map(Leadership::epoch),
+                command -> post(() -> submit(command)));
         this.allocation = new AllocationCheck(world);
         this.explanations = new ExplanationCheck(world);
     }
@@ -105,7 +109,7 @@ public final class SimMaster {
 
     /** What frameworks were told of the ends of their tasks, whoever led. */
     EndInvariant ends() {
-        return ends;
+        return masters.ends();
     }
 
     /** The plugin of this operator runs only while it is wanted. */
@@ -126,9 +130,29 @@ public final class SimMaster {
         this.observer = this.observer.andThen(observer);
     }
 
-    /** What is released goes to this grid, too. */
-    void writeTo(SimGrid grid) {
-        this.grid = Optional.of(grid);
+    Optional<SimReplication> replication() {
+        return replication;
+    }
+
+    /** Returns {@link #released} with the tasks that were inherited from the previous leader. */
+    Optional<ClusterState> published() {
+        return replication.flatMap(SimReplication::published);
+    }
+
+    boolean holdsLease() {
+        return registry.filter(SimRegistry::holdsLease).isPresent();
+    }
+
+    /** Pauses the leader, as SIGSTOP does. After it resumes, it takes a moment to learn that it was deposed. */
+    void pause(Duration duration) {
+        if (leadership.isEmpty() || !process.running()) {
+            return;
+        }
+        world.trace("master: paused for %s", duration);
+        world.reach("fault leader paused");
+        process.pause();
+        registry.orElseThrow().isolate(duration.plusMillis(200));
+        world.after(duration, process::resume);
     }
 
     /** Starts the process, which leads once it has replayed the registry; nothing if it is up. */
@@ -141,6 +165,8 @@ public final class SimMaster {
             return;
         }
         life++;
+        process = new SimProcess(world);
+        replication = Optional.of(new SimReplication(world, masters, process));
         codec = new CountingCodec(world, change -> forgotten(change));
         image = new DecidedImage(codec);
         var started = new SimRegistry(world, disk);
@@ -185,6 +211,8 @@ public final class SimMaster {
         registry = Optional.empty();
         forgetLeadership();
         life++;
+        process.kill();
+        replication = Optional.empty();
     }
 
     /** The host goes down; what was not synced of the registry may be lost. */
@@ -222,7 +250,7 @@ public final class SimMaster {
     }
 
     boolean listening() {
-        return leadership.isPresent() || (up() && bugs.contains(Bug.LISTENS_DURING_REPLAY));
+        return (leadership.isPresent() && process.running()) || (up() && bugs.contains(Bug.LISTENS_DURING_REPLAY));
     }
 
     /** What readers see now; empty without a leader. */
@@ -239,16 +267,8 @@ public final class SimMaster {
         return Optional.ofNullable(plugins.get(id));
     }
 
-    /** The mailbox of the loop: each message takes its time, and none overtakes another. */
     private void post(Runnable action) {
-        int mine = life;
-        var arrival = world.now().plus(world.skewed(Duration.ofNanos(10_000), Duration.ofMillis(1)));
-        lastArrival = arrival.isBefore(lastArrival) ? lastArrival : arrival;
-        world.at(lastArrival, () -> {
-            if (mine == life) {
-                action.run();
-            }
-        });
+        process.post(action);
     }
 
     private void lead(Epoch epoch) {
@@ -256,6 +276,7 @@ public final class SimMaster {
             return;
         }
         world.trace("master: leads in term %d", epoch.term());
+        masters.elected(this);
         committedBefore = codec.decoded;
         releasedDurable = 0;
         var running = registry.get();
@@ -267,17 +288,12 @@ public final class SimMaster {
                 allocators.of(answer -> planMade(mine, epoch, answer)),
                 codec,
                 command -> append(running, epoch, command),
-                running::holdsLease,
+                () -> running.holdsLease() || bugs.contains(Bug.IGNORES_LEASE),
                 released -> release(epoch, released));
         leadership = Optional.of(current);
         streams = Optional.of(
                 new SimStreams(world, epoch, this::alive, command -> post(() -> submit(epoch, command)), bugs));
-        writer = grid.map(shared -> new TermWriter(
-                shared.port(() -> mine == life),
-                epoch.term(),
-                RING,
-                running.status().appliedIndex(),
-                Optional.empty()));
+        replication.orElseThrow().began(epoch.term(), image);
         current.begin(world.now());
         current.passTime(world.now()); // as production does before any scheduler can have subscribed
         for (var id : factories.keySet()) {
@@ -365,8 +381,7 @@ public final class SimMaster {
         leadership = Optional.empty();
         streams.ifPresent(SimStreams::close);
         streams = Optional.empty();
-        writer.ifPresent(TermWriter::close);
-        writer = Optional.empty();
+        replication.ifPresent(SimReplication::ended);
         plugins.values().forEach(SimPlugin::stop);
         plugins.clear();
         wakeAt = Optional.empty();
@@ -530,11 +545,11 @@ public final class SimMaster {
     }
 
     void submit(Command command) {
-        leadership.ifPresent(current -> {
+        process.run(() -> leadership.ifPresent(current -> {
             world.reach("command " + command.getClass().getSimpleName());
             current.submit(command, world.now());
             after();
-        });
+        }));
     }
 
     void batch(PluginId pluginId, Incarnation incarnation, Batch batch) {
@@ -570,7 +585,8 @@ public final class SimMaster {
     }
 
     private void wake() {
-        var next = leadership.flatMap(current -> current.nextDeadline(world.now()));
+        var next =
+                leadership.filter(current -> process.running()).flatMap(current -> current.nextDeadline(world.now()));
         if (next.isEmpty() || wakeAt.filter(at -> !at.isAfter(next.get())).isPresent()) {
             return;
         }
@@ -579,7 +595,7 @@ public final class SimMaster {
         world.at(next.get(), () -> {
             if (mine == life && wakeAt.equals(next)) {
                 wakeAt = Optional.empty();
-                leadership.ifPresent(current -> current.passTime(world.now()));
+                process.run(() -> leadership.ifPresent(current -> current.passTime(world.now())));
                 after();
             }
         });
@@ -598,7 +614,7 @@ public final class SimMaster {
         }
         observer.accept(epoch, turn);
         operators.values().forEach(operator -> operator.released(turn.after()));
-        writer.ifPresent(ring -> ring.released(List.of(released), false, List.of(0L)));
+        replication.ifPresent(own -> own.released(released));
         turn.effects().forEach(effect -> perform(epoch, effect));
         var running = plugins.values().stream().map(SimPlugin::incarnation).toList();
         inverseOffers.brokenBy(turn, running, world.now()).ifPresent(this::breakWorld);

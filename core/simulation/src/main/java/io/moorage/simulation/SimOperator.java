@@ -18,16 +18,16 @@ public final class SimOperator {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     private final SimWorld world;
-    private final SimMaster master;
+    private final SimMasters masters;
     private final PluginId id;
     private Optional<String> zip = Optional.empty();
     private long installs;
     private boolean removed;
     private boolean deletesLate;
 
-    SimOperator(SimWorld world, SimMaster master, PluginId id) {
+    SimOperator(SimWorld world, SimMasters masters, PluginId id) {
         this.world = world;
-        this.master = master;
+        this.masters = masters;
         this.id = id;
     }
 
@@ -49,7 +49,7 @@ public final class SimOperator {
 
     /** Whether nothing is under way that an operator would have to wait for. */
     private boolean idle() {
-        return master.idle() && !standing().equals(Optional.of(Standing.REMOVED));
+        return masters.current().idle() && !standing().equals(Optional.of(Standing.REMOVED));
     }
 
     /** Installs a zip, or another one in place of the first. */
@@ -58,28 +58,29 @@ public final class SimOperator {
             zip = Optional.of("sha" + ++installs);
             removed = false;
             world.trace("operator: installs %s, %s", id.value(), zip.get());
-            master.submit(new Command.InstallPlugin(
-                    id, "1." + installs, zip.get(), Map.of("install", String.valueOf(installs))));
-            master.restartPlugin(id, Duration.ofMillis(10));
+            masters.current()
+                    .submit(new Command.InstallPlugin(
+                            id, "1." + installs, zip.get(), Map.of("install", String.valueOf(installs))));
+            masters.current().restartPlugin(id, Duration.ofMillis(10));
         }
     }
 
     public void remove() {
         if (idle() && wanted().isPresent()) {
             world.trace("operator: removes %s", id.value());
-            master.submit(new Command.RemovePlugin(id, false));
+            masters.current().submit(new Command.RemovePlugin(id, false));
         }
     }
 
     /** Removes it as soon as that is possible; true once nothing of it is left. */
     boolean removedAtLast() {
         remove();
-        return master.released().isPresent() && wanted().isEmpty() && zip.isEmpty();
+        return masters.current().released().isPresent() && wanted().isEmpty() && zip.isEmpty();
     }
 
     public void restart() {
         if (idle()) {
-            master.restartPlugin(id, Duration.ofMillis(10));
+            masters.current().restartPlugin(id, Duration.ofMillis(10));
         }
     }
 
@@ -109,7 +110,9 @@ public final class SimOperator {
     }
 
     private Optional<WantedPlugin> wanted() {
-        return master.released().flatMap(state -> state.decided().plugin(id).wanted());
+        return masters.current()
+                .released()
+                .flatMap(state -> state.decided().plugin(id).wanted());
     }
 
     private Optional<Standing> standing() {
@@ -117,22 +120,22 @@ public final class SimOperator {
     }
 
     private void settle() {
-        var state = master.released();
+        var state = masters.current().released();
         if (state.isEmpty()) {
             return;
         }
         if (standing().equals(Optional.of(Standing.REMOVED))) {
-            master.dropPlugin(id);
+            masters.current().dropPlugin(id);
             if (deletesLate) {
                 world.after(LOOK_EVERY.multipliedBy(3), () -> zip = Optional.empty());
             } else {
                 zip = Optional.empty();
             }
-            master.submit(new Command.ForgetPlugin(id));
+            masters.current().submit(new Command.ForgetPlugin(id));
         } else if (wanted().isEmpty() && zip.isPresent()) {
-            master.submit(new Command.InstallPlugin(id, "1." + installs, zip.get()));
-        } else if (wanted().isPresent() && master.plugin(id).isEmpty()) {
-            master.startPluginAfter(id, Duration.ofMillis(10));
+            masters.current().submit(new Command.InstallPlugin(id, "1." + installs, zip.get()));
+        } else if (wanted().isPresent() && masters.current().plugin(id).isEmpty()) {
+            masters.current().startPluginAfter(id, Duration.ofMillis(10));
         }
     }
 }

@@ -10,12 +10,15 @@ import io.moorage.engine.registry.RegistryListener;
 import io.moorage.engine.registry.RegistryStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * A registry of one member on a simulated disk. A command is written, then synced, then applied and answered; each step takes
+ * One member of a simulated registry. Raft itself is not simulated: the members share one log, which stands for what a
+ * majority has stored, and a member is elected when it reaches a majority and no leader. A command is written, then synced, then applied and answered; each step takes
  * its time and the process may die, lose power or be deposed between any two of them.
  */
 public final class SimRegistry implements Registry {
@@ -25,8 +28,16 @@ public final class SimRegistry implements Registry {
         private long term;
         private final ClusterId clusterId;
 
+        private final int members;
+        private final List<SimRegistry> reachable = new ArrayList<>();
+
         public Disk(ClusterId clusterId) {
+            this(clusterId, 1);
+        }
+
+        Disk(ClusterId clusterId, int members) {
             this.clusterId = clusterId;
+            this.members = members;
         }
 
         public void losePower(SimWorld world) {
@@ -78,6 +89,7 @@ public final class SimRegistry implements Registry {
         }
         this.image = Optional.of(image);
         this.listener = Optional.of(listener);
+        disk.reachable.add(this);
         image.clear();
         applyCommitted();
         elect(replay);
@@ -85,7 +97,13 @@ public final class SimRegistry implements Registry {
 
     private void elect(Duration delay) {
         world.after(delay, () -> {
-            if (!closed && leading.isEmpty()) {
+            if (closed || leading.isPresent()) {
+                return;
+            }
+            if (!hasMajority()
+                    || (disk.members > 1 && disk.reachable.stream().anyMatch(member -> member.leading.isPresent()))) {
+                elect(world.between(Duration.ofMillis(500), Duration.ofSeconds(1)));
+            } else {
                 disk.term++;
                 applyCommitted();
                 leading = Optional.of(new Epoch(disk.clusterId, disk.term));
@@ -93,6 +111,22 @@ public final class SimRegistry implements Registry {
                 listener.orElseThrow().leading(leading.get());
             }
         });
+    }
+
+    private boolean hasMajority() {
+        return disk.reachable.contains(this) && disk.reachable.size() > disk.members / 2;
+    }
+
+    /** Cuts this member off for that long. It keeps believing that it leads, and is deposed when it returns. */
+    void isolate(Duration duration) {
+        if (disk.reachable.remove(this)) {
+            world.after(duration, () -> {
+                if (!closed) {
+                    disk.reachable.add(this);
+                    depose();
+                }
+            });
+        }
     }
 
     private void applyCommitted() {
@@ -131,6 +165,10 @@ public final class SimRegistry implements Registry {
             answer(new AppendResult.NotLeader("Another term began."));
             return;
         }
+        if (!hasMajority()) {
+            depose();
+            return;
+        }
         disk.log.append(new Entry(epoch.term(), command));
         if (struck(Moment.WRITTEN)) {
             return;
@@ -142,6 +180,11 @@ public final class SimRegistry implements Registry {
 
     private void commit(Epoch epoch) {
         if (inFlight.isPresent() && !closed && leading.equals(Optional.of(epoch))) {
+            if (!hasMajority()) {
+                depose();
+                return;
+            }
+
             applyCommitted();
             if (!struck(Moment.COMMITTED)) {
                 answer(new AppendResult.Committed(appliedIndex));
@@ -203,7 +246,7 @@ public final class SimRegistry implements Registry {
 
     @Override
     public boolean holdsLease() {
-        return leading.isPresent() && !world.now().isBefore(lapsedUntil);
+        return leading.isPresent() && hasMajority() && !world.now().isBefore(lapsedUntil);
     }
 
     @Override
@@ -218,6 +261,7 @@ public final class SimRegistry implements Registry {
 
     /** The process dies: nobody is called back. */
     void kill() {
+        disk.reachable.remove(this);
         closed = true;
         inFlight = Optional.empty();
         leading = Optional.empty();

@@ -6,7 +6,7 @@ import io.moorage.engine.turn.Turn;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Faults at random times: what can happen to a cluster of one master, in the proportions of a bad day. */
+/** Faults at random times: what can happen to a cluster, in the proportions of a bad day. */
 public final class Weather {
     private final SimCluster cluster;
     private final SimWorld world;
@@ -15,7 +15,7 @@ public final class Weather {
     public Weather(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
-        cluster.master().observe((epoch, turn) -> drainDuringPreemption(turn));
+        cluster.observe((epoch, turn) -> drainDuringPreemption(turn));
     }
 
     /** Blows from now on, one fault every few seconds, until {@link #calm}. */
@@ -26,6 +26,9 @@ public final class Weather {
         }
         next(least, most);
         cluster.grid().ifPresent(grid -> nextOfGrid(grid, cluster.follower().orElseThrow()));
+        if (cluster.masters().all().size() > 1) {
+            nextOfMasters();
+        }
         cluster.operator().ifPresent(this::nextOfOperator);
         cluster.agentOperator().ifPresent(this::nextOfAgentOperator);
         cluster.http().ifPresent(this::nextOfStream);
@@ -50,10 +53,7 @@ public final class Weather {
         var master = cluster.master();
         var agent = cluster.agents().get(world.below(cluster.agents().size()));
         switch (world.below(15)) {
-            case 0 -> {
-                master.kill();
-                later(master::boot, Duration.ofSeconds(20));
-            }
+            case 0 -> restart(master);
             case 1 -> {
                 master.losePower();
                 later(master::boot, Duration.ofSeconds(20));
@@ -87,6 +87,28 @@ public final class Weather {
                 later(agent::boot, Duration.ofSeconds(5));
             }
         }
+    }
+
+    private void nextOfMasters() {
+        world.after(world.between(Duration.ofSeconds(1), Duration.ofSeconds(60)), () -> {
+            if (blowing) {
+                switch (world.below(4)) {
+                    case 0 -> cluster.master().pause(world.skewed(Duration.ofSeconds(1), Duration.ofSeconds(120)));
+                    case 1 -> cluster.grid().ifPresent(SimGrid::loseEverything);
+                    case 2 -> cluster.masters().all().forEach(this::restart);
+                    default -> {
+                        var standbys = cluster.masters().standbys();
+                        restart(standbys.get(world.below(standbys.size())));
+                    }
+                }
+                nextOfMasters();
+            }
+        });
+    }
+
+    private void restart(SimMaster master) {
+        master.kill();
+        later(master::boot, Duration.ofSeconds(20));
     }
 
     private void nextOfGrid(SimGrid grid, SimFollower follower) {
