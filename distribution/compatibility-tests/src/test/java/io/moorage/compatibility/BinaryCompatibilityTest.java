@@ -6,6 +6,8 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiSemanticVersionLevel;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,6 +56,9 @@ class BinaryCompatibilityTest {
         options.setOldClassPath(List.of(released.toString()));
         options.setNewClassPath(List.of(current.toString()));
         options.setNoAnnotations(true);
+        // Compatible by JLS 13.5, like a new default method: every released implementation overrides the method.
+        options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
+                JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));
         var classes = new JarArchiveComparator(options)
                 .compare(
                         new JApiCmpArchive(released.toFile(), "released"),

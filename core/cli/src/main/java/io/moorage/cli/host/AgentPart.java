@@ -11,7 +11,6 @@ import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.fetch.Fetcher;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
-import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
@@ -92,7 +91,7 @@ final class AgentPart {
             return Agent.start(
                     settings,
                     runtimes(host, flags, data, users, fetcher),
-                    new ProbedHealth(new SandboxCommands(users)),
+                    new ProbedHealth(plugins.probes()),
                     new HostView(host::usage, fetcher::metrics, log, host));
         } catch (IOException broken) {
             throw FailedException.refused(

@@ -57,6 +57,21 @@ class ConvertResourcesTest {
     }
 
     @Test
+    void shouldKeepAgentAndReservationWhenCustomResourceShrinks() {
+        // given
+        var builtIn = agent.resources();
+        var seat = Resources.NONE.with("seats", Scalar.of(1));
+        agent.has(builtIn.plus(seat).plus(seat)).register();
+        assertThat(convert(new Reserve(seat.reserve(OF_WEB)))).isEqualTo(new Effect.Confirm(TICKET));
+
+        // when
+        agent.has(builtIn).register();
+
+        // then
+        assertThat(scene.live(agent.id()).info().resources()).isEqualTo(builtIn.plus(seat.reserve(OF_WEB)));
+    }
+
+    @Test
     void shouldReserveCreateDestroyAndUnreserve() {
         // when
         assertThat(convert(new Reserve(RESERVED))).isEqualTo(new Effect.Confirm(TICKET));

@@ -12,14 +12,16 @@ import java.util.Map;
  * @param watchers the isolators that prepared the container and may kill it; one that is installed later may not
  * @param caps the limits that extensions lowered, which also apply when an executor grows
  * @param commandPrefix the wrapper of the task's command, which also wraps exec commands
+ * @param modified whether an extension added more than variables and limits
  */
 record Checkpoint(
         Map<String, List<String>> units,
         String ip,
         List<String> watchers,
         TaskLimits caps,
-        List<String> commandPrefix) {
-    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE, List.of());
+        List<String> commandPrefix,
+        boolean modified) {
+    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE, List.of(), false);
 
     Checkpoint {
         units = Map.copyOf(units);

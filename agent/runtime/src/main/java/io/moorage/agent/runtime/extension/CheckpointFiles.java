@@ -30,6 +30,7 @@ record CheckpointFiles(Path directory) {
         checkpoint.caps().cpuThousandths().ifPresent(cap -> properties.setProperty("cpuThousandths", cap.toString()));
         checkpoint.caps().memBytes().ifPresent(cap -> properties.setProperty("memBytes", cap.toString()));
         properties.setProperty("commandPrefix", String.join("\0", checkpoint.commandPrefix()));
+        properties.setProperty("modified", Boolean.toString(checkpoint.modified()));
         var temporary = Files.createDirectories(directory).resolve(id.value() + ".tmp");
         try (var out = Files.newOutputStream(temporary)) {
             properties.store(out, null);
@@ -66,7 +67,8 @@ record CheckpointFiles(Path directory) {
                 properties.getProperty("ip", ""),
                 list(properties, "watchers"),
                 caps,
-                prefix.isEmpty() ? List.of() : List.of(prefix.split("\0", -1)));
+                prefix.isEmpty() ? List.of() : List.of(prefix.split("\0", -1)),
+                Boolean.parseBoolean(properties.getProperty("modified")));
     }
 
     private static List<String> list(Properties properties, String key) {

@@ -66,6 +66,13 @@ final class IsolatedContainer {
         return checkpoint.commandPrefix();
     }
 
+    /** Returns whether a command on the host would escape the container's isolation, or miss its network or volumes. */
+    boolean differsFromHost() {
+        return checkpoint.modified()
+                || !config.networks().isEmpty()
+                || (!config.hasImage() && !HostVolumes.of(config).isEmpty());
+    }
+
     long pid() {
         return pid;
     }

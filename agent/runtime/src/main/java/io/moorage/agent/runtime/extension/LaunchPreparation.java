@@ -60,7 +60,8 @@ final class LaunchPreparation {
                 ip,
                 watchers,
                 new TaskLimits(lowered(Limits::cpuThousandths), lowered(Limits::memBytes)),
-                combined.commandPrefix());
+                combined.commandPrefix(),
+                !combined.equals(Isolation.environment(combined.environment(), combined.limits())));
     }
 
     private Optional<Long> lowered(Function<Limits, OptionalLong> limit) {

@@ -1,6 +1,9 @@
 package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.health.CommandProbes;
+import io.moorage.agent.runtime.health.ContainerCommands;
+import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
@@ -9,10 +12,12 @@ import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -26,6 +31,7 @@ public final class PluginIsolation {
     private final UnitAssigner assigner;
     private final CheckpointFiles files;
     private final Map<ContainerId, IsolatedContainer> containers = new ConcurrentHashMap<>();
+    private final List<Containerizer> runtimes = new CopyOnWriteArrayList<>();
     private final AtomicInteger recovering = new AtomicInteger();
     private final CompletableFuture<Boolean> recovered = new CompletableFuture<>();
 
@@ -57,7 +63,26 @@ public final class PluginIsolation {
     /** Returns the runtime with the extensions applied. Attach all runtimes before recovering any. */
     public Containerizer attach(Containerizer runtime) {
         recovering.incrementAndGet();
-        return new IsolatingContainerizer(runtime, this, extensions);
+        var attached = new IsolatingContainerizer(runtime, this, extensions);
+        runtimes.add(attached);
+        return attached;
+    }
+
+    /** Returns probes that run inside isolated containers, and in the sandbox on the host for all others. */
+    public CommandProbes probes() {
+        var onHost = new SandboxCommands(users);
+        return (config, command, timeout) -> {
+            var container = containers.get(config.containerId());
+            if (container != null && !container.differsFromHost()) {
+                return onHost.run(config, command, timeout);
+            }
+            var runtime = runtimes.stream()
+                    .filter(one -> one.accepts(config))
+                    .findFirst()
+                    .orElseThrow();
+            return new ContainerCommands(runtime, container == null ? 0 : container.pid())
+                    .run(config, command, timeout);
+        };
     }
 
     /** Returns the isolators' latest statistics by the pid of each container's first process. */

@@ -57,7 +57,7 @@ public final class SandboxCommands implements CommandProbes {
         return await(builder.start(), token, timeout);
     }
 
-    private static List<String> argv(CommandInfo command) {
+    static List<String> argv(CommandInfo command) {
         if (command.shell()) {
             return List.of("/bin/sh", "-c", command.value());
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
@@ -140,6 +141,27 @@ class ProcessIsolationTest {
 
         assertThat(agent.events.exited(agent.launch(as("nobody", ":"))).message())
                 .contains("status 3", "uid 0");
+    }
+
+    @Test
+    @Tag("root")
+    void shouldRunCommandChecksInsideTheIsolation() throws Exception {
+        requireMountNamespaces();
+        agent.put("test", launch -> launch.unchanged().withMount(new Mount(data.toString(), "in", true)));
+        var id = agent.events
+                .started(agent.launch(shell("echo ready; sleep 600")))
+                .containerId();
+        Await.line(agent.sandbox(id).resolve("stdout"));
+
+        assertThat(check("test -f in/file", Duration.ofSeconds(60))).isEmpty();
+        assertThat(check("sleep 600", Duration.ofMillis(1))).contains("Command has not returned after 1 ms");
+    }
+
+    private static Optional<String> check(String line, Duration timeout) {
+        return agent.plugins
+                .probes()
+                .run(agent.launched.getLast(), CommandInfo.shell(line, Map.of()), timeout)
+                .problem();
     }
 
     private static void requireMountNamespaces() throws Exception {
