@@ -12,6 +12,7 @@ import io.moorage.agent.daemon.http.ThisAgent;
 import io.moorage.agent.daemon.journal.Journal;
 import io.moorage.agent.daemon.nested.ContainerCalls;
 import io.moorage.agent.daemon.nested.TaskTerminal;
+import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.session.ExecConnection;
 import io.moorage.agent.daemon.session.Sessions;
 import io.moorage.agent.engine.AgentConfig;
@@ -101,7 +102,7 @@ public final class Agent implements AutoCloseable {
         var closers = new ArrayDeque<AutoCloseable>();
         try {
             var agent = new Agent(settings, runtimes, health, host, closers);
-            agent.begin(bootId, host.runtimes());
+            agent.begin(bootId, host.runtimes(), host.plugins());
             return agent;
         } catch (IOException | InterruptedException | RuntimeException e) {
             closeAll(closers);
@@ -120,6 +121,10 @@ public final class Agent implements AutoCloseable {
         this.health = health;
         var random = new SecureRandom();
         closers.push(DataLock.take(settings.dataDirectory()));
+        if (host.plugins().isPresent()) {
+            closers.push(host.plugins().get());
+            host.plugins().get().load();
+        }
         long from = System.nanoTime();
         var journal = Journal.openReserved(
                 settings.dataDirectory().resolve("journal"), settings.dataDirectory(), random::nextLong);
@@ -212,7 +217,7 @@ public final class Agent implements AutoCloseable {
         return metrics;
     }
 
-    private void begin(String bootId, RuntimeReports runtimes) throws IOException {
+    private void begin(String bootId, RuntimeReports runtimes, Optional<AgentPlugins> plugins) throws IOException {
         health.begin(new HealthWatch.Listener() {
             @Override
             public void on(ContainerId id, boolean healthy, boolean kill, String message) {
@@ -227,6 +232,7 @@ public final class Agent implements AutoCloseable {
         loop.start(new AgentInput.Started(bootId));
         runtimes.subscribe(states -> offer(new AgentInput.RuntimesChanged(states)));
         runtimes.subscribeResources(settings.resources(), total -> offer(new AgentInput.ResourcesChanged(total)));
+        plugins.ifPresent(loaded -> loaded.start(states -> offer(new AgentInput.PluginsChanged(states))));
         link.start();
         old.start();
         disk.start();

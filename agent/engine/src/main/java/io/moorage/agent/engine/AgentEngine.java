@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The brain of an agent: inputs in, orders out. Facts are journalled before what they promise is done, so that a new engine over
@@ -82,17 +84,20 @@ public final class AgentEngine {
             case AgentInput.Checked checked -> checks.checked(turn, checked);
             case AgentInput.DiskExceeded exceeded -> diskExceeded(turn, exceeded);
             case AgentInput.FromExecutor from -> executorCalls.handle(turn, from.containerId(), from.call());
-            case AgentInput.RuntimesChanged changed -> {
-                if (session.advertise(turn, changed.runtimes())) {
-                    streams.stop();
-                }
-            }
+            case AgentInput.RuntimesChanged changed -> advertise(turn, info -> info.withRuntimes(changed.runtimes()));
+            case AgentInput.PluginsChanged changed -> advertise(turn, info -> info.withPlugins(changed.plugins()));
             case AgentInput.ResourcesChanged changed -> resourcesChanged(turn, changed.total());
             case AgentInput.Unregister() -> leaving.unregister(turn, session);
             case AgentInput.Deadline() -> deadline(turn);
         }
         image = turn.image();
         return turn.outputs();
+    }
+
+    private void advertise(Turn turn, UnaryOperator<AgentInfo> change) {
+        if (session.advertise(turn, change)) {
+            streams.stop();
+        }
     }
 
     /** When to call {@link #handle} with {@link AgentInput.Deadline}, at the latest; absent while nothing is to be repeated. */

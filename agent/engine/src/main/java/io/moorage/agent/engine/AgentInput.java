@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
@@ -52,6 +53,13 @@ public sealed interface AgentInput {
     record RuntimesChanged(List<RuntimeStatus> runtimes) implements AgentInput {
         public RuntimesChanged {
             runtimes = List.copyOf(runtimes);
+        }
+    }
+
+    /** The state of the agent's plugins, at startup and after each change. */
+    record PluginsChanged(List<AgentPluginStatus> plugins) implements AgentInput {
+        public PluginsChanged {
+            plugins = List.copyOf(plugins);
         }
     }
 

@@ -4,7 +4,6 @@ import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
-import io.moorage.api.RuntimeStatus;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToAgent;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /**
  * The one link to a master, from HELLO to REGISTERED. The agent refuses what an older leadership or another cluster says, and
@@ -35,12 +35,13 @@ final class Session {
         info = config.info();
     }
 
-    /** Returns whether the link was closed: a master receives the runtimes only when the agent registers. */
-    boolean advertise(Turn turn, List<RuntimeStatus> runtimes) {
-        boolean outdated = !runtimes.equals(info.runtimes()) && (phase == Phase.LISTED || phase == Phase.REGISTERED);
-        info = info.withRuntimes(runtimes);
+    /** Returns whether the link was closed: a master receives the agent's description only when it registers. */
+    boolean advertise(Turn turn, UnaryOperator<AgentInfo> change) {
+        var changed = change.apply(info);
+        boolean outdated = !changed.equals(info) && (phase == Phase.LISTED || phase == Phase.REGISTERED);
+        info = changed;
         if (outdated) {
-            close(turn, "Registering again because the agent's runtimes changed.");
+            close(turn, "Registering again because the agent's runtimes or plugins changed.");
         }
         return outdated;
     }

@@ -5,6 +5,7 @@ import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
 import io.moorage.agent.daemon.ResourceText;
 import io.moorage.agent.daemon.http.HostView;
+import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.runtime.CappedContainerizer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.extension.AgentExtensions;
@@ -92,7 +93,13 @@ final class AgentPart {
                     settings,
                     runtimes(host, flags, data, users, fetcher),
                     new ProbedHealth(plugins.probes()),
-                    new HostView(host::usage, fetcher::metrics, log, host));
+                    new HostView(
+                            host::usage,
+                            fetcher::metrics,
+                            log,
+                            host,
+                            Optional.of(new AgentPlugins(
+                                    data, flags.pluginSettings(), new RuntimeExtensions(extensions)))));
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot start the agent in '%s'.".formatted(data),

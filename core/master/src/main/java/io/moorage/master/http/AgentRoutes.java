@@ -195,7 +195,8 @@ final class AgentRoutes {
         live.map(known -> known.info().resources())
                 .filter(has -> !has.special().isEmpty())
                 .ifPresent(has -> json.put("resourcesByKind", new JsonArray(ResourceJsonWriter.text(has))));
-        live.ifPresent(known -> json.put("runtimes", runtimes(known.info())));
+        live.ifPresent(
+                known -> json.put("runtimes", runtimes(known.info())).put("plugins", AgentPluginsJson.of(known)));
         live.ifPresent(known -> json.put("customResources", customResources(known)));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
         agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));

@@ -1,6 +1,8 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.endpoints.ProcessLog;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -13,18 +15,20 @@ import java.util.function.Supplier;
  * @param counted what runtimes have counted since the agent's start, by Mesos' names of metrics
  * @param log of this process
  * @param runtimes the state of the host's runtimes
+ * @param plugins the host's plugins, which the agent loads and closes
  */
 public record HostView(
         Supplier<LongFunction<SortedMap<String, Number>>> usage,
         Supplier<SortedMap<String, Double>> counted,
         ProcessLog log,
-        RuntimeReports runtimes) {
+        RuntimeReports runtimes,
+        Optional<AgentPlugins> plugins) {
     /** Creates a view that reports no runtimes. */
     public HostView(
             Supplier<LongFunction<SortedMap<String, Number>>> usage,
             Supplier<SortedMap<String, Double>> counted,
             ProcessLog log) {
-        this(usage, counted, log, RuntimeReports.NONE);
+        this(usage, counted, log, RuntimeReports.NONE, Optional.empty());
     }
 
     /** Nothing is measured, and the log is no file. */
