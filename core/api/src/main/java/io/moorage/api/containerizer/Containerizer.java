@@ -39,7 +39,8 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
     void launch(ContainerConfig config);
 
     /**
-     * Raises the limits of a running executor's container to the resources in {@code config}. Must not block.
+     * Sets the limits of a running executor's container to the resources in {@code config}. Memory and disk never
+     * decrease; CPUs may. Must not block.
      *
      * @param done to be run once, on any thread, also after a failure; the executor receives its next task only then
      */

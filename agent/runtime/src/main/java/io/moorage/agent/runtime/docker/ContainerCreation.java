@@ -53,10 +53,6 @@ final class ContainerCreation {
                 .withRestartPolicy(RestartPolicy.noRestart())
                 .withPrivileged(info.privileged())
                 .withMounts(ContainerMounts.of(container, info.volumes(), isolation))
-                .withNetworkMode(
-                        container.networks().isEmpty()
-                                ? info.network().name().toLowerCase(Locale.ROOT)
-                                : container.networks().getFirst().name())
                 .withLogConfig(new LogConfig(
                         // Unlike json-file, this driver preserves bytes that are not UTF-8.
                         LogConfig.LoggingType.LOCAL,
@@ -69,7 +65,10 @@ final class ContainerCreation {
                                 Integer.toString(config.logFilesMax()))));
         limit(host, isolation.limits());
         command(container.task().command(), create);
-        publish(container, info, host, create);
+        GroupNetworks.holder(config, container)
+                .ifPresentOrElse(
+                        holder -> host.withNetworkMode(GroupNetworks.JOIN + holder),
+                        () -> connect(container, host, create));
         var parameters =
                 DockerParameters.apply(IsolatorOptions.apply(isolation, info.parameters(), host), create, host);
         var labels = new TreeMap<>(parameters.labels());
@@ -110,8 +109,17 @@ final class ContainerCreation {
         }
     }
 
-    private void publish(ContainerConfig container, ContainerInfo info, HostConfig host, CreateContainerCmd create) {
-        if (info.portMappings().isEmpty()) {
+    static String networkMode(ContainerConfig container) {
+        return container.networks().isEmpty()
+                ? container.task().container().orElseThrow().network().name().toLowerCase(Locale.ROOT)
+                : container.networks().getFirst().name();
+    }
+
+    /** Sets the network and the published ports. */
+    void connect(ContainerConfig container, HostConfig host, CreateContainerCmd create) {
+        var info = container.task().container().orElseThrow();
+        host.withNetworkMode(networkMode(container));
+        if (container.portMappings().isEmpty()) {
             return;
         }
         if (info.network() != ContainerInfo.Network.BRIDGE
@@ -120,7 +128,7 @@ final class ContainerCreation {
         }
         var ports = new Ports();
         var exposed = new ArrayList<ExposedPort>();
-        for (var mapping : info.portMappings()) {
+        for (var mapping : container.portMappings()) {
             var port = new ExposedPort(mapping.containerPort(), protocol(mapping));
             exposed.add(port);
             ports.bind(port, Ports.Binding.bindIpAndPort(config.ip(), hostPort(container, mapping)));
@@ -139,13 +147,16 @@ final class ContainerCreation {
         };
     }
 
-    /** As in Mesos, only ports that were offered to the task. */
+    /** As in Mesos, only ports that were offered to the task, or to the executor of its group. */
     private static int hostPort(ContainerConfig container, PortMapping mapping) {
         int port = mapping.hostPort();
-        var offered = container.task().resources().flattened().ports().ranges();
-        if (offered.stream().noneMatch(range -> range.begin() <= port && port <= range.end())) {
-            throw new IllegalArgumentException("host port %d is not among the ports allocated to the task (%s)"
-                    .formatted(port, container.task().resources().flattened().ports()));
+        var task = container.task();
+        var owner =
+                container.parent().isPresent() ? task.executor().orElseThrow().resources() : task.resources();
+        var offered = owner.flattened().ports();
+        if (offered.ranges().stream().noneMatch(range -> range.begin() <= port && port <= range.end())) {
+            throw new IllegalArgumentException(
+                    "host port %d is not among the ports allocated to the task (%s)".formatted(port, offered));
         }
         return port;
     }

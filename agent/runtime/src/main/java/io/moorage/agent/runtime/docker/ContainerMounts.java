@@ -40,7 +40,7 @@ final class ContainerMounts {
         return mounts;
     }
 
-    private static Mount bind(Path source, String target, boolean readOnly) {
+    static Mount bind(Path source, String target, boolean readOnly) {
         return new Mount()
                 .withType(MountType.BIND)
                 .withSource(source.toString())

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,7 @@ public final class DockerContainerizer implements Containerizer {
     private final DockerEngine engine;
     private final IsolatorChain isolators;
     private final EngineWork work;
+    private final GroupNetworks groups;
     private final Turns turns = new Turns("docker-containers");
     private final Map<ContainerId, DockerContainer> containers = new HashMap<>();
     private ContainerListener listener = event -> {};
@@ -55,7 +57,8 @@ public final class DockerContainerizer implements Containerizer {
         this.config = config;
         this.engine = new DockerEngine(config.host(), config.callDeadline());
         this.isolators = new IsolatorChain(isolators);
-        this.work = new EngineWork(engine, this.isolators, config);
+        this.groups = new GroupNetworks(engine, config);
+        this.work = new EngineWork(engine, this.isolators, config, groups);
     }
 
     @Override
@@ -79,6 +82,7 @@ public final class DockerContainerizer implements Containerizer {
         turns.post(() -> {
             listener = events;
             known.forEach(each -> containers.put(each.containerId(), container(each, Stage.ADOPTING)));
+            known.forEach(groups::adopt);
             isolators.recover(known);
             watch = new EngineWatch(
                     engine, config.owner(), event -> turns.post(() -> heard(event)), () -> turns.post(this::compare));
@@ -106,9 +110,12 @@ public final class DockerContainerizer implements Containerizer {
     /** Asks what the engine has, after nobody listened for a while. */
     private void compare() {
         work.list(found -> turns.post(() -> {
+            var networkOwners = containers.values().stream()
+                    .map(each -> each.config().networkOwner())
+                    .collect(Collectors.toSet());
             found.forEach((id, name) -> {
                 var container = containers.get(id);
-                if (container == null || container.stage() == Stage.FAILED) {
+                if (container == null ? !networkOwners.contains(id) : container.stage() == Stage.FAILED) {
                     LOG.info("Destroying orphaned container '{}'.", id.value());
                     work.destroy(name);
                 }

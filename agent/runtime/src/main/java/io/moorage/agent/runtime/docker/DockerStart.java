@@ -31,8 +31,10 @@ final class DockerStart {
     private final IsolatorChain isolators;
     private final ContainerCreation creation;
     private final DockerConfig config;
+    private final GroupNetworks groups;
 
-    DockerStart(DockerEngine engine, IsolatorChain isolators, DockerConfig config) {
+    DockerStart(DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups) {
+        this.groups = groups;
         this.engine = engine;
         this.isolators = isolators;
         this.creation = new ContainerCreation(config);
@@ -58,6 +60,7 @@ final class DockerStart {
             throws EngineUnavailableException {
         try {
             NamedNetworks.require(engine, container.networks());
+            groups.join(container);
             boolean fresh;
             try {
                 fresh = create(container, isolation);

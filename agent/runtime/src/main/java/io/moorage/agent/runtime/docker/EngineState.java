@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.NetworkSettings;
 import io.moorage.api.ExitStatus;
 import java.util.Optional;
@@ -58,7 +59,18 @@ sealed interface EngineState {
 
     static EngineState ask(DockerEngine engine, String name) throws EngineUnavailableException {
         try {
-            return of(engine.call(docker -> docker.inspectContainerCmd(name).exec()));
+            var container =
+                    engine.call(docker -> docker.inspectContainerCmd(name).exec());
+            var state = of(container);
+            var mode = Optional.ofNullable(container.getHostConfig())
+                    .map(HostConfig::getNetworkMode)
+                    .orElse("");
+            if (state instanceof Running running
+                    && mode.startsWith(GroupNetworks.JOIN)
+                    && ask(engine, mode.substring(GroupNetworks.JOIN.length())) instanceof Running holder) {
+                return new Running(running.pid(), holder.ip());
+            }
+            return state;
         } catch (NotFoundException e) {
             return new Absent();
         }

@@ -41,17 +41,19 @@ final class EngineWork implements AutoCloseable {
     private final DockerConfig config;
     private final DockerStart starting;
     private final Images images;
+    private final GroupNetworks groups;
     private final ExecutorService starters;
     private final ExecutorService pullers = threads("docker-pull-", PULLS_MAX);
     private final ExecutorService orders = threads("docker-order-", ORDERS_MAX);
     // One thread, so that smaller limits never overtake larger ones.
     private final ExecutorService growers = threads("docker-grow-", 1);
 
-    EngineWork(DockerEngine engine, IsolatorChain isolators, DockerConfig config) {
+    EngineWork(DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups) {
+        this.groups = groups;
         this.engine = engine;
         this.isolators = isolators;
         this.config = config;
-        starting = new DockerStart(engine, isolators, config);
+        starting = new DockerStart(engine, isolators, config, groups);
         images = new Images(engine, config.pullDeadline(), new RegistryCredentials(System.getenv()));
         starters = threads("docker-start-", config.startsMax());
     }
@@ -219,6 +221,7 @@ final class EngineWork implements AutoCloseable {
                 LOG.warn("The output of container '{}' may be incomplete in its sandbox.", id.value());
             }
             isolators.destroy(id);
+            groups.leave(id);
             finished.accept(isolators.limitation(id));
         });
     }
@@ -232,6 +235,7 @@ final class EngineWork implements AutoCloseable {
         submit(orders, () -> {
             isolators.cleanup(id);
             log.forget();
+            groups.leave(id);
             starting.destroy(name);
         });
     }

@@ -28,7 +28,7 @@ public final class LeftContainers {
     /** How many run. */
     public int count() throws EngineUnavailableException {
         try (var engine = new DockerEngine(Optional.empty(), CALL_MAX)) {
-            return list(engine, false).size();
+            return runningTasks(engine).size();
         }
     }
 
@@ -39,7 +39,7 @@ public final class LeftContainers {
      */
     public int end(Function<ContainerId, Duration> gracePeriods) throws EngineUnavailableException {
         try (var engine = new DockerEngine(Optional.empty(), CALL_MAX)) {
-            var running = list(engine, false);
+            var running = runningTasks(engine);
             try (var threads = Executors.newCachedThreadPool()) {
                 for (var container : running) {
                     var grace = ContainerLabels.containerId(container.getLabels())
@@ -79,6 +79,13 @@ public final class LeftContainers {
         } catch (DockerException | EngineUnavailableException e) {
             // It has exited, or the forced removal that follows kills it.
         }
+    }
+
+    /** Leaves out the holders of group networks, which must outlive their members. */
+    private List<Container> runningTasks(DockerEngine engine) throws EngineUnavailableException {
+        return list(engine, false).stream()
+                .filter(container -> container.getLabels().containsKey(ContainerLabels.TASK))
+                .toList();
     }
 
     private List<Container> list(DockerEngine engine, boolean all) throws EngineUnavailableException {

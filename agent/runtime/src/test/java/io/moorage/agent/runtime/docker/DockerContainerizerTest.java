@@ -7,11 +7,14 @@ import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.ContainerizerContract;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerInfo.Network;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.ContainerInfo.Volume;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
@@ -24,6 +27,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,6 +205,60 @@ class DockerContainerizerTest extends ContainerizerContract {
             TestEngine.sweep(engine, owner);
             engine.streams().removeImageCmd(image).exec();
         }
+    }
+
+    @Test
+    void shouldShareOneNetworkInAGroupUntilItsLastMemberExits() throws IOException {
+        // given
+        int port;
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        info = container(Network.BRIDGE, IN_SANDBOX);
+        var client = member("until wget -qO- http://127.0.0.1:80/page; do sleep 0.1; done", port);
+        var server = member("echo shared > page; exec httpd -f -p 80", port);
+
+        // when
+        containerizer.launch(client);
+        var ip = events.started(client.containerId()).ip();
+        containerizer.launch(server);
+        events.started(server.containerId());
+        events.exited(client.containerId());
+        containerizer.remove(client.containerId());
+        reopen(List.of(server));
+
+        // then
+        assertThat(Path.of(client.sandbox(), "stdout")).hasContent("shared");
+        assertThat(events.started(server.containerId()).ip()).isNotEmpty().isEqualTo(ip);
+        try (var page =
+                URI.create("http://127.0.0.1:%d/page".formatted(port)).toURL().openStream()) {
+            assertThat(page).hasContent("shared\n");
+        }
+        containerizer.signal(server.containerId(), SIGKILL);
+        events.exited(server.containerId());
+        containerizer.remove(server.containerId());
+        Await.until(
+                "the holder is removed",
+                () -> TestEngine.containersOf(engine, owner).isEmpty());
+    }
+
+    private ContainerConfig member(String line, int hostPort) {
+        var alone = shell(line);
+        var executor = ExecutorInfo.builtIn(
+                new ExecutorId("pod"), Resources.NONE.with(Resources.PORTS, Value.Ranges.of(hostPort, hostPort)));
+        var parent = new ContainerConfig.Parent(
+                new ContainerId("pod"),
+                directory.toString(),
+                List.of(new ContainerInfo.PortMapping(hostPort, 80, "tcp")));
+        return new ContainerConfig(
+                alone.containerId(),
+                alone.frameworkId(),
+                alone.task().toBuilder().executor(Optional.of(executor)).build(),
+                alone.sandbox(),
+                List.of(),
+                alone.environment(),
+                alone.token(),
+                Optional.of(parent));
     }
 
     @Test
