@@ -24,7 +24,7 @@ public record LaunchTerms(
         Optional<FrameworkInfo> framework,
 
         @Compatible("An older agent reports TASK_RUNNING first.")
-        boolean startingState) {
+        Boolean startingState) {
     /** Of a launch by a master that did not state them. */
     public static final LaunchTerms UNSTATED = new LaunchTerms(Optional.empty(), false);
 
@@ -32,6 +32,7 @@ public record LaunchTerms(
     private static final int LABEL_CHARS_MAX = 4_096;
 
     public LaunchTerms {
+        startingState = Boolean.TRUE.equals(startingState); // released records lack it
         framework = framework == null ? Optional.empty() : framework; // an older master leaves it out
     }
 
