@@ -91,6 +91,8 @@ export interface Grid {
 export interface Master {
   address: string;
   state: 'LEADS' | 'STANDS_BY' | 'SILENT';
+  /** The number of committed log entries that it lacks, if known. */
+  lag?: number;
 }
 
 export interface AppTask {

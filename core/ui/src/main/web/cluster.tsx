@@ -73,14 +73,16 @@ function GridCard({ grid }: { grid: Grid }) {
 
 const MASTER_STATES = { LEADS: 'leader', STANDS_BY: 'standby', SILENT: 'no response' } as const;
 
-function MastersCard({ masters }: { masters: Master[] }) {
+function MastersCard({ masters, term }: { masters: Master[]; term: number }) {
   return (
     <section class="card" aria-label="Masters">
       <h2>Masters</h2>
+      <p>Term {term}</p>
       <ul class="plain">
-        {masters.map(({ address, state }) => (
+        {masters.map(({ address, state, lag }) => (
           <li key={address}>
             {address} <Badge word={MASTER_STATES[state]} tone={state === 'SILENT' ? 'bad' : state === 'LEADS' ? 'good' : 'calm'} />
+            {state !== 'LEADS' && lag !== undefined && ` lag ${lag}`}
           </li>
         ))}
       </ul>
@@ -89,7 +91,7 @@ function MastersCard({ masters }: { masters: Master[] }) {
 }
 
 export function ClusterPage({ view }: { view: View }) {
-  const masters = useAnswer<{ masters: Master[] }>('/moorage/v1/masters').value?.masters ?? [];
+  const group = useAnswer<{ masters: Master[]; term: number }>('/moorage/v1/masters').value;
   const agents = view.state?.agents.filter((agent) => agent.connected) ?? [];
   const tasks = agents.reduce((count, agent) => count + (agent.tasks?.length ?? 0), 0);
   const apps = view.apps ?? [];
@@ -116,7 +118,7 @@ export function ClusterPage({ view }: { view: View }) {
           />
         ))}
       </div>
-      {masters.length > 1 && <MastersCard masters={masters} />}
+      {group && group.masters.length > 1 && <MastersCard {...group} />}
       {view.grid && <GridCard grid={view.grid} />}
       {uneasy.length + plugins.length > 0 && (
         <>

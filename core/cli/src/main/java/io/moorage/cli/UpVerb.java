@@ -5,6 +5,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.Background;
+import io.moorage.cli.host.ConfigFile;
 import io.moorage.cli.host.StartCache;
 import io.moorage.cli.host.Stopping;
 import io.moorage.cli.host.Up;
@@ -15,11 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "up",
@@ -41,6 +46,17 @@ final class UpVerb extends HostVerb {
             paramLabel = "N",
             description = "number of agents sharing this host's resources (default: ${DEFAULT-VALUE})")
     private int agents = 1;
+
+    @Option(
+            names = "--masters",
+            paramLabel = "N",
+            description =
+                    "run 3, 5 or 7 masters as separate processes, on every tenth port from --http (default: 1, or as before)")
+    private Optional<Integer> masters = Optional.empty();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandSpec spec;
 
     @Option(names = "--detach", description = "run in the background; return when the cluster is ready")
     private boolean detach;
@@ -67,6 +83,12 @@ final class UpVerb extends HostVerb {
                     "A host can run 1 to %d agents.".formatted(AGENTS_MAX),
                     "Set --agents to a value in that range.");
         }
+        if (masters.isPresent() && !List.of(1, 3, 5, 7).contains(masters.get())) {
+            throw FailedException.usage(
+                    "Cannot start %d masters.".formatted(masters.get()),
+                    "Writes need a majority, so the number must be odd.",
+                    "Set --masters to 1, 3, 5 or 7.");
+        }
         return detach ? inBackground(startedAt) : inForeground(startedAt);
     }
 
@@ -82,7 +104,9 @@ final class UpVerb extends HostVerb {
                         domain.domain(),
                         ofMaster.identity().secret(),
                         ofMaster.identity().readonly() || ofMaster.identity().readwrite(),
-                        pluginSettings()));
+                        pluginSettings()),
+                masters,
+                masterArguments());
         Up up = Up.start(surroundings(), flags);
         answerLine(up.json());
         sayReady(up.address().url(), up.recovered(), up.warnings(), startedAt);
@@ -99,6 +123,30 @@ final class UpVerb extends HostVerb {
                         "Stopped. Tasks keep running; recover them with 'moor up' or kill them with 'moor down --data %s'."
                                 .formatted(data()));
         return ExitCode.OK;
+    }
+
+    /** The options of this command that apply to masters, including those from a config file. */
+    private List<String> masterArguments() {
+        var arguments = new ArrayList<String>();
+        var shared = Stream.of("master", "domain")
+                .flatMap(mixin -> Objects.requireNonNull(spec.mixins().get(mixin)).options().stream());
+        shared.filter(option -> !option.longestName().equals("--http")).forEach(option -> {
+            var values = option.originalStringValues().stream();
+            if (option.getValue() instanceof Boolean enabled) {
+                if (option.arity().max() > 0 || enabled) {
+                    arguments.add(option.longestName() + (option.arity().max() > 0 ? "=" + enabled : ""));
+                }
+                return;
+            }
+            if (option.originalStringValues().isEmpty() && spec.defaultValueProvider() instanceof ConfigFile config) {
+                values = Stream.ofNullable(config.defaultValue(option));
+            }
+            values.forEach(value -> arguments.add(option.longestName() + "=" + value));
+        });
+        if (insecureListen()) {
+            arguments.add("--insecure-listen");
+        }
+        return arguments;
     }
 
     private ExitCode inBackground(long startedAt) throws InterruptedException {

@@ -19,6 +19,7 @@ public final class Capabilities {
             "agent-unregister",
             "executors",
             "health-checks",
+            "membership",
             "plugin-settings",
             "networks",
             "task-groups"));

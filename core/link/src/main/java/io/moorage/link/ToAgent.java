@@ -134,9 +134,22 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("ShutdownFramework")
     record ShutdownFramework(FrameworkId frameworkId) implements ToAgent {}
 
-    /** Asks for a sign of life. */
+    /** Asks for a sign of life. {@code masters} lists all masters as {@code HOST:PORT}, the sender first; it is empty
+     * if they are unchanged. */
     @TypeName("Ping")
-    record Ping(long number) implements ToAgent {}
+    record Ping(
+            long number,
+
+            @Compatible("An older agent keeps using its configured masters.")
+            List<String> masters) implements ToAgent {
+        public Ping(long number) {
+            this(number, List.of());
+        }
+
+        public Ping {
+            masters = masters == null ? List.of() : List.copyOf(masters);
+        }
+    }
 
     /** Asks for a piece of a sandbox's file; path is relative to the sandbox. */
     @TypeName("ReadFile")

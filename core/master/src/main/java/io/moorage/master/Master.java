@@ -247,6 +247,7 @@ public final class Master implements AutoCloseable {
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
         agents = new AgentLinks(vertx, loop, limits.agentLinks(), version());
+        peers.onChange(() -> agents.announceMasters(peers.addresses()));
         responses = new PendingResponses(vertx, limits.answerTimeout(), limits.commitTimeout());
         authority = new Authority(config.identity().acls(), loop);
         this.tokens = tokens;

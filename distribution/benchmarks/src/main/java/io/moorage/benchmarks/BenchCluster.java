@@ -2,6 +2,7 @@ package io.moorage.benchmarks;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.RuntimeChoice;
@@ -64,6 +65,12 @@ final class BenchCluster implements AutoCloseable {
                 "up", "--detach", "--http", "127.0.0.1:0", "--runtime", runtime.name(), "--data", data().toString());
         moor(environment, Stream.concat(up, Stream.of(more)).toArray(String[]::new));
         return (System.nanoTime() - from) / 1e6;
+    }
+
+    /** Starts three master processes and an agent. */
+    LocalMasters startThreeMasters() {
+        moor("up", "--detach", "--masters=3", "--http=127.0.0.1:0", "--runtime=process", "--data=" + data());
+        return new LocalMasters(data());
     }
 
     void stop() {

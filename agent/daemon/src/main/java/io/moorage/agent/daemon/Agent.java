@@ -140,6 +140,7 @@ public final class Agent implements AutoCloseable {
         var identity = settings.identity().isEmpty()
                 ? Optional.<AgentIdentity>empty()
                 : Optional.of(new AgentIdentity(vertx, settings.identity().get(), InstantSource.system()));
+        var masters = new KnownMasters(settings.masters(), settings.dataDirectory());
         var place = settings.httpPlace(identity);
         http = AgentHttp.listen(vertx, place);
         var info = info(settings, http.port());
@@ -160,7 +161,7 @@ public final class Agent implements AutoCloseable {
                 loop::offer);
         sessions = new Sessions(containerizers::exec, id -> loop.image().runs(id));
         closers.push(sessions);
-        var askedMasters = new AskedMasters(vertx, settings.masters(), identity);
+        var askedMasters = new AskedMasters(vertx, masters, identity);
         var containerCalls = new ContainerCalls(loop::image, sessions, askedMasters::authorize);
         UnaryOperator<Router> forExecutors =
                 router -> containerCalls.mountForExecutors(vertx, executors.mount(router), executors::caller);
@@ -175,12 +176,7 @@ public final class Agent implements AutoCloseable {
         var desk = new SandboxDesk(
                 settings.workDirectory(), () -> loop.image().agentId(), task -> history.sandbox(loop.image(), task));
         link = new MasterLink(
-                vertx,
-                settings.masters(),
-                settings.masterSilence(),
-                new Random(random.nextLong()),
-                identity,
-                new Ears(desk));
+                vertx, masters, settings.masterSilence(), new Random(random.nextLong()), identity, new Ears(desk));
         closers.push(link);
         this.closers = closers;
     }

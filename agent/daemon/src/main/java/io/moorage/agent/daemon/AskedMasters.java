@@ -19,37 +19,37 @@ final class AskedMasters implements CallerGate.Masters {
     private static final String PATH = "/moorage/v1/access";
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    private final List<Address> masters;
+    private final KnownMasters known;
     private final HttpClient client;
 
     /** @param identity by which masters that speak TLS are believed */
-    AskedMasters(Vertx vertx, List<Address> masters, Optional<AgentIdentity> identity) {
-        this.masters = masters;
+    AskedMasters(Vertx vertx, KnownMasters masters, Optional<AgentIdentity> identity) {
+        this.known = masters;
         var options = new HttpClientOptions()
                 .setVerifyHost(false)
                 .setConnectTimeout(TIMEOUT_MILLIS)
                 .setReadIdleTimeout(TIMEOUT_MILLIS)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
-        identity.ifPresent(known -> known.secure(options));
+        identity.ifPresent(held -> held.secure(options));
         client = vertx.createHttpClient(options);
     }
 
     @Override
     public Future<Said> ask(String authorization) {
-        return ask(0, authorization, Optional.empty());
+        return ask(known.all(), 0, authorization, Optional.empty());
     }
 
     /** Has a container call authorized and audited, and returns the status. */
     Future<Integer> authorize(String authorization, JsonObject call) {
-        return ask(0, authorization, Optional.of(call)).map(Said::status);
+        return ask(known.all(), 0, authorization, Optional.of(call)).map(Said::status);
     }
 
-    private Future<Said> ask(int number, String authorization, Optional<JsonObject> call) {
+    private Future<Said> ask(List<Address> masters, int number, String authorization, Optional<JsonObject> call) {
         var master = masters.get(number);
         return client.request(HttpMethod.GET, master.port(), master.host(), PATH)
                 .compose(request -> send(request, authorization, call))
                 .recover(error -> number + 1 < masters.size()
-                        ? ask(number + 1, authorization, call)
+                        ? ask(masters, number + 1, authorization, call)
                         : Future.failedFuture(error));
     }
 

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection to whichever master leads: dials the list in turn, with a pause that doubles from 100 ms to 5 s until this agent is
- * registered, and again when the connection is lost or silent. A master whose host died says nothing of it, so after a part of that silence
- * another one is asked who leads. Pings are answered here, so that a slow disk does not look like a dead agent. All state
+ * registered, and again when the connection is lost or silent. {@link LeaderWatch} reports elections; with masters of the first release, a silent link
+ * makes the agent ask another master who leads. Pings are answered here, so that a slow disk does not look like a dead agent. All state
  * belongs to one Vert.x context; the methods may be called from any thread.
  */
 final class MasterLink implements AutoCloseable {
@@ -52,6 +52,11 @@ final class MasterLink implements AutoCloseable {
     private static final int DOUBT_PART = 4;
 
     private static final Duration RENEWAL_LOOK = Duration.ofHours(1);
+
+    /** An elected master rejects agents until it has applied its log. */
+    private static final int ELECTED_ATTEMPTS_MAX = 20;
+
+    private static final long ELECTED_PAUSE_MILLIS = 100;
     /** More than a master has exec sessions, so that they cannot block the link. */
     private static final int CONNECTIONS_MAX = 2_000;
 
@@ -81,7 +86,8 @@ final class MasterLink implements AutoCloseable {
     }
 
     private final RecordCodec<Frame> codec = RecordCodec.cbor(Frame.class);
-    private final List<Address> masters;
+    private final KnownMasters masters;
+    private final LeaderWatch watch;
     private final Duration silence;
     private final Listener listener;
     private final Vertx vertx;
@@ -96,6 +102,8 @@ final class MasterLink implements AutoCloseable {
     private long lastLinkId;
     private boolean closed;
     private boolean asking;
+    private int electedAttemptsLeft;
+    private long dialTimer = -1;
 
     /** One connection. */
     private static final class Open {
@@ -117,7 +125,7 @@ final class MasterLink implements AutoCloseable {
     /** @param identity what it shows to masters; without one it speaks in clear text */
     MasterLink(
             Vertx vertx,
-            List<Address> masters,
+            KnownMasters masters,
             Duration silence,
             Random jitter,
             Optional<AgentIdentity> identity,
@@ -139,6 +147,7 @@ final class MasterLink implements AutoCloseable {
             held.secure(options);
         });
         client = vertx.createWebSocketClient(options);
+        watch = new LeaderWatch(vertx, identity, jitter, this::elected);
     }
 
     void start() {
@@ -172,6 +181,7 @@ final class MasterLink implements AutoCloseable {
     public void close() {
         context.runOnContext(ignored -> {
             closed = true;
+            watch.stop();
             if (open != null) {
                 open.socket.close();
             }
@@ -179,18 +189,48 @@ final class MasterLink implements AutoCloseable {
         });
     }
 
+    private void elected(Address leader) {
+        var current = open;
+        if (current != null) {
+            forget(current);
+            hangUp(current, "Master %s was elected.".formatted(leader));
+        }
+        redirected = Optional.of(leader);
+        electedAttemptsLeft = ELECTED_ATTEMPTS_MAX;
+        pause = PAUSE_MIN;
+        dial();
+    }
+
+    /** Supersedes any attempt that is scheduled or in progress. */
     private void dial() {
-        if (closed) {
+        vertx.cancelTimer(dialTimer);
+        if (closed || open != null) {
             return;
         }
-        var master = redirected.orElseGet(() -> masters.get(next++ % masters.size()));
+        var connection = to(nextMaster());
+        connection.socket.connect(toPath(connection.master)).onComplete(result -> {
+            if (connection.id != lastLinkId) {
+                if (result.succeeded()) {
+                    connection.socket.close();
+                }
+            } else if (result.succeeded()) {
+                connected(connection);
+            } else {
+                refused(connection.master, result.cause());
+            }
+        });
+    }
+
+    private Address nextMaster() {
+        var all = masters.all();
+        var master = redirected.orElseGet(() -> all.get(Math.floorMod(next++, all.size())));
         redirected = Optional.empty();
-        var connection = to(master);
-        connection
-                .socket
-                .connect(toPath(master))
-                .onSuccess(ignored -> connected(connection))
-                .onFailure(e -> refused(master, e));
+        return master;
+    }
+
+    private void dialAfter(long millis) {
+        vertx.cancelTimer(dialTimer);
+        dialTimer = vertx.setTimer(millis, timer -> dial());
     }
 
     private Open to(Address master) {
@@ -223,6 +263,8 @@ final class MasterLink implements AutoCloseable {
         }
         LOG.info("Connected to master {} (connection {}).", connection.master, connection.id);
         open = connection;
+        electedAttemptsLeft = 0;
+        watch.stop();
         listener.opened(connection.id);
         identity.ifPresent(this::renew);
     }
@@ -241,7 +283,11 @@ final class MasterLink implements AutoCloseable {
                     master,
                     distrust.get(),
                     DISTRUST_PAUSE.toSeconds());
-            vertx.setTimer(DISTRUST_PAUSE.toMillis(), timer -> dial());
+            dialAfter(DISTRUST_PAUSE.toMillis());
+        } else if (electedAttemptsLeft > 0 && e instanceof UpgradeRejectedException) {
+            electedAttemptsLeft--;
+            redirected = redirected.or(() -> Optional.of(master));
+            dialAfter(ELECTED_PAUSE_MILLIS);
         } else if (identity.isEmpty() && !(e instanceof IOException || e instanceof UpgradeRejectedException)) {
             askWhy(master);
         } else {
@@ -305,7 +351,7 @@ final class MasterLink implements AutoCloseable {
         if (!closed) {
             long millis = Math.max(1, (long) (pause.toMillis() * (0.5 + jitter.nextDouble() / 2)));
             pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
-            vertx.setTimer(millis, timer -> dial());
+            dialAfter(millis);
         }
     }
 
@@ -348,6 +394,9 @@ final class MasterLink implements AutoCloseable {
         }
         if (message instanceof ToAgent.Ping ping) {
             write(connection, new ToMaster.Pong(ping.number()));
+            if (!ping.masters().isEmpty()) {
+                follow(epoch, ping.masters());
+            }
         } else if (message instanceof ToAgent.OpenExec exec) {
             client.connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + exec.ticket()))
                     .onSuccess(socket -> listener.exec(socket, exec))
@@ -357,6 +406,14 @@ final class MasterLink implements AutoCloseable {
         } else if (!listener.said(connection.id, epoch, message)) {
             drop(connection, "The agent is overloaded; the master will resend the message after the agent reconnects.");
         }
+    }
+
+    /** The leader lists itself first, because the agent may know it by another name. */
+    private void follow(Epoch epoch, List<String> announced) {
+        if (masters.update(announced)) {
+            Thread.startVirtualThread(masters::save);
+        }
+        watch.start(epoch, masters.announced().stream().skip(1).toList());
     }
 
     private void write(Open connection, ToMaster message) {
@@ -391,15 +448,16 @@ final class MasterLink implements AutoCloseable {
         long silentNanos = System.nanoTime() - current.heardNanos;
         if (silentNanos > silence.toNanos()) {
             drop(current, "No message received from the master for %s.".formatted(silence));
-        } else if (silentNanos > silence.toNanos() / DOUBT_PART && !asking && masters.size() > 1) {
+        } else if (silentNanos > silence.toNanos() / DOUBT_PART
+                && !asking
+                && masters.all().size() > 1) {
             askAnother(current);
         }
     }
 
     /** Dials another master beside the one that is silent, and goes over to it if it leads. */
     private void askAnother(Open current) {
-        var other = redirected.orElseGet(() -> masters.get(next++ % masters.size()));
-        redirected = Optional.empty();
+        var other = nextMaster();
         if (other.equals(current.master)) {
             return; // the next time
         }

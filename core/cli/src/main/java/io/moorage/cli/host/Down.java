@@ -36,6 +36,7 @@ public final class Down {
     public Report run(boolean keepTasks, boolean purge) throws InterruptedException {
         Optional<ProcessHandle> process = files.running().flatMap(UpFiles.Record::process);
         boolean forced = process.isPresent() && stop(process.get());
+        MasterProcesses.stopOrphans(files.data());
         var agents = files.agentDirectories();
         int ended = keepTasks ? 0 : stopTasks(agents);
         int kept = keepTasks
@@ -70,7 +71,8 @@ public final class Down {
         return stopped;
     }
 
-    private static boolean stop(ProcessHandle process) throws InterruptedException {
+    /** Returns whether the process had to be killed. */
+    static boolean stop(ProcessHandle process) throws InterruptedException {
         var stopping = new HostProcess(process);
         process.destroy();
         if (stopping.awaitEnd(STOP_MAX)) {

@@ -19,7 +19,6 @@ import io.moorage.cli.service.App;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.text.Words;
 import io.moorage.endpoints.ProcessLog;
-import io.moorage.master.Master;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A master and its agents in this process. */
+/** Agents in this process, and their masters. */
 public final class Up implements AutoCloseable {
     private static final Duration READY_MAX = Duration.ofSeconds(60);
 
@@ -49,7 +48,7 @@ public final class Up implements AutoCloseable {
     private final ProcessLog log;
     private final List<Resources> shares = new ArrayList<>();
     private final List<Agent> agents = new ArrayList<>();
-    private final Master master;
+    private final UpMasters masters;
     private final CurrentMaster current;
     private final String recovered;
     private List<String> warnings = List.of();
@@ -64,14 +63,9 @@ public final class Up implements AutoCloseable {
         earlier.refuseIfTheirTasksRun();
         log = HostLog.into(flags.data().resolve("log").resolve("moorage.log"));
         parts.add(log);
-        master = MasterPart.start(
-                surroundings, files.masterData(), flags.master(), true, AgentTimes.limits(flags.master()), log);
-        parts.add(master);
-        var address = new MasterAddress(
-                flags.master().http().host(),
-                master.port(),
-                flags.master().identity().secret().isPresent());
-        current = new CurrentMaster(address, flags.data());
+        masters = UpMasters.start(surroundings, flags, log);
+        parts.add(masters.running());
+        current = new CurrentMaster(masters.addresses().getFirst(), flags.data());
         files.write(record(false, ""));
         startAgents();
         awaitReady();
@@ -151,7 +145,7 @@ public final class Up implements AutoCloseable {
                 flags.agent().named(number, flags.agents()),
                 files.agentData(number, flags.agents()),
                 shares.get(number - 1),
-                List.of(current.address()),
+                masters.addresses(),
                 AgentSettings.MASTER_SILENCE_DEFAULT,
                 log);
     }
@@ -198,7 +192,7 @@ public final class Up implements AutoCloseable {
         long until = System.nanoTime() + READY_MAX.plus(files.loadAllowance()).toNanos();
         while (true) {
             try {
-                master.ready().get(LOOK_DOWN_MILLIS, TimeUnit.MILLISECONDS);
+                masters.ready().get(LOOK_DOWN_MILLIS, TimeUnit.MILLISECONDS);
                 return true;
             } catch (TimeoutException slow) {
                 replaceGone();
@@ -270,7 +264,7 @@ public final class Up implements AutoCloseable {
 
     /** Done with a sentence when its master could not go on; nothing is decided any more. */
     public CompletableFuture<String> ended() {
-        return master.ended();
+        return masters.ended();
     }
 
     /** What was there before, as a sentence; empty for a fresh start. */

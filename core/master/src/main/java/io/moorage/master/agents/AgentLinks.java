@@ -8,6 +8,7 @@ import io.moorage.master.loop.MasterLoop;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,7 @@ public final class AgentLinks {
     private final Map<Long, AgentSession> sessions = new ConcurrentHashMap<>();
     private final Map<AgentId, AgentSession> byAgent = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
+    private volatile List<String> masters = List.of();
     private volatile Optional<Epoch> epoch = Optional.empty();
 
     public AgentLinks(Vertx vertx, MasterLoop loop, AgentLinkConfig config, String masterVersion) {
@@ -99,6 +101,18 @@ public final class AgentLinks {
         }
         byAgent.put(agentId, session);
         session.bind(agentId);
+        var current = masters;
+        if (!current.isEmpty()) {
+            session.send(new ToAgent.Ping(0, current));
+        }
+    }
+
+    /** Sends a changed list of masters to all agents. A master that has always been single announces nothing. */
+    public synchronized void announceMasters(List<String> addresses) {
+        if (!addresses.equals(masters) && (addresses.size() > 1 || !masters.isEmpty())) {
+            masters = List.copyOf(addresses);
+            byAgent.values().forEach(session -> session.send(new ToAgent.Ping(0, addresses)));
+        }
     }
 
     /** On the loop: after what was sent before. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** The current masters of the cluster. Thread-safe; no method blocks. */
@@ -51,9 +52,11 @@ public final class Peers {
                 .orElseGet(() -> List.of(self()));
     }
 
-    /** The members as {@code HOST:PORT}. */
+    /** The members as {@code HOST:PORT}, this master first. */
     public List<String> addresses() {
-        return members().stream().map(MasterAddress::toString).toList();
+        return Stream.concat(Stream.of(self()), others().stream())
+                .map(MasterAddress::toString)
+                .toList();
     }
 
     public List<MasterAddress> others() {

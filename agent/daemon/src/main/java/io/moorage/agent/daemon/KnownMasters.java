@@ -1,0 +1,69 @@
+package io.moorage.agent.daemon;
+
+import io.moorage.agent.daemon.AgentSettings.Address;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The masters that a leader last announced, followed by the configured ones. The announcement is stored, so that a restarted
+ * agent finds a cluster whose masters have all been replaced. Configuring other masters discards it. Thread-safe.
+ */
+final class KnownMasters {
+    private static final Logger LOG = LoggerFactory.getLogger(KnownMasters.class);
+
+    private final List<Address> configured;
+    private final Path file;
+    private volatile List<Address> announced = List.of();
+
+    KnownMasters(List<Address> configured, Path dataDirectory) {
+        this.configured = List.copyOf(configured);
+        this.file = dataDirectory.resolve("known-masters");
+        try {
+            var lines = Files.exists(file) ? Files.readAllLines(file) : List.<String>of();
+            if (!lines.isEmpty() && lines.getFirst().equals(header())) {
+                announced = lines.stream().skip(1).map(Address::parse).toList();
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("Cannot read '{}'; using the configured masters: {}", file, e.getMessage());
+        }
+    }
+
+    List<Address> all() {
+        return Stream.concat(announced.stream(), configured.stream()).distinct().toList();
+    }
+
+    /** The current members, or none if no leader has announced them. */
+    List<Address> announced() {
+        return announced;
+    }
+
+    /** Returns whether the list changed and should be saved. */
+    boolean update(List<String> masters) {
+        var previous = announced;
+        announced = masters.stream().map(Address::parse).toList();
+        return !announced.equals(previous);
+    }
+
+    synchronized void save() {
+        var temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        try {
+            Files.write(
+                    temporary,
+                    Stream.concat(Stream.of(header()), announced.stream().map(Address::toString))
+                            .toList());
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            LOG.warn("Cannot save the list of masters to '{}': {}", file, e.getMessage());
+        }
+    }
+
+    private String header() {
+        return "moorage-known-masters 1 " + configured;
+    }
+}
