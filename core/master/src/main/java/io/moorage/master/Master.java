@@ -53,6 +53,7 @@ import io.moorage.master.plugins.AllocatorZip;
 import io.moorage.master.plugins.HostLinks;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.PluginHostConfig;
+import io.moorage.master.replication.PluginReplication;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.registry.RegistryTls;
@@ -353,6 +354,15 @@ public final class Master implements AutoCloseable {
         var router = NativeRoutes.router(vertx, parts, frameworks::mount);
         new MembershipRoutes(membership, loop, authority).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);
+        if (trust.isPresent()) {
+            var replication = new PluginReplication(
+                    vertx,
+                    peers,
+                    data.plugins(),
+                    () -> registry.caughtUp() ? Optional.of(image.decided()) : Optional.empty());
+            replication.start(router);
+            plugins.replicatedBy(replication);
+        }
         var described = described();
         var desk = new OrderDesk(loop, tickets, auditLog, authority);
         new ClassicRoutes(vertx, loop, visible, desk, described, chronicle).mount(router);

@@ -173,6 +173,37 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(
+            description = "Measure the first write and the first launch after the leader is killed, stopped or paused.")
+    int failover(
+            @Option(
+                            names = "--count",
+                            paramLabel = "N",
+                            defaultValue = "5",
+                            description = "failovers per fault (default: 5)")
+                    int count,
+            @Option(
+                            names = "--busy-seconds",
+                            paramLabel = "N",
+                            defaultValue = "60",
+                            description = "time to count elections with all CPUs overloaded (default: 60)")
+                    int busySeconds,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
+            throws IOException, InterruptedException {
+        if (count < 1 || busySeconds < 0) {
+            throw new ParameterException(
+                    spec.commandLine(), "--count must be at least 1 and --busy-seconds at least 0.");
+        }
+        var report = new Report(surroundings, "failover");
+        report.put("count", count);
+        report.put("busySeconds", busySeconds);
+        try (var cluster = BenchCluster.in(data, surroundings)) {
+            new FailoverBenchmark(cluster.startThreeMasters(), report).measure(count, Duration.ofSeconds(busySeconds));
+        }
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Measure the steady-state memory and CPU overhead of running tasks.")
     int steady(
             @Option(

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,12 +21,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
-/** A master and an agent on loopback, each a process that can be replaced by one from another installation. */
+/** Masters and an agent on loopback, each a process that can be replaced by one from another installation. */
 final class ProcessCluster implements AutoCloseable {
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 90) * 100);
+
     private final Path home;
     private final Path jdk;
-    private final String master = "127.0.0.1:" + freePort();
+    private String master = freeMasterAddress();
     private final String agent = "127.0.0.1:" + freePort();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -42,6 +49,45 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
+    /** An address whose registry port is free too. Both are below the ephemeral range, so they stay free during restarts. */
+    static String freeMasterAddress() throws IOException {
+        while (true) {
+            int port = NEXT_PORT.getAndAdd(10);
+            try (var api = new ServerSocket();
+                    var registry = new ServerSocket()) {
+                api.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                registry.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 2));
+                return "127.0.0.1:" + port;
+            } catch (BindException taken) {
+                // Try the next pair.
+            }
+        }
+    }
+
+    /** Starts or restarts one of several masters, whose name is its address. */
+    void restartMember(Path installation, String address, String... options) throws IOException, InterruptedException {
+        stop(address);
+        launch(
+                installation,
+                "master",
+                address,
+                Stream.concat(Stream.of("--http", address), Stream.of(options)).toList());
+    }
+
+    /** Waits until a master is ready, and sends further requests to its leader, which it returns. */
+    String findLeader(String address) throws InterruptedException {
+        Await.until(() -> {
+            master = address;
+            master = get("/moorage/v1/ready").path("leader").asText(address);
+            assertThat(get("/moorage/v1/ready").has("leader")).isFalse();
+        });
+        return master;
+    }
+
+    void kill(String name) {
+        processes.get(name).destroyForcibly().onExit().join();
+    }
+
     void restartMaster(Path installation) throws IOException, InterruptedException {
         stop("master");
         start(installation, "master", "--http", master);
@@ -50,6 +96,10 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     void restartAgent(Path installation) throws IOException, InterruptedException {
+        restartAgent(installation, master);
+    }
+
+    void restartAgent(Path installation, String masters) throws IOException, InterruptedException {
         stop("agent");
         awaitAgent(false);
         start(
@@ -58,7 +108,7 @@ final class ProcessCluster implements AutoCloseable {
                 "--http",
                 agent,
                 "--master",
-                master,
+                masters,
                 "--ip",
                 "127.0.0.1",
                 "--runtime",
@@ -127,12 +177,17 @@ final class ProcessCluster implements AutoCloseable {
         return Trees.JSON.readTree(send("GET", path, ""));
     }
 
-    String send(String method, String path, String body) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create("http://" + master + path))
+    HttpResponse<String> request(String address, String method, String path, String body)
+            throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create("http://" + address + path))
                 .timeout(Duration.ofMinutes(1))
                 .header("content-type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
-        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    String send(String method, String path, String body) throws IOException, InterruptedException {
+        var response = request(master, method, path, body);
         assertThat(response.statusCode())
                 .as("%s %s: %s", method, path, response.body())
                 .isBetween(200, 299);
@@ -170,17 +225,21 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     private void start(Path installation, String role, String... options) throws IOException {
+        launch(installation, role, role, List.of(options));
+    }
+
+    private void launch(Path installation, String role, String name, List<String> options) throws IOException {
         var command = new ArrayList<>(List.of(jdk + "/bin/java", "-Djava.home=" + jdk));
         command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-Dmoorage.home=" + installation, "-jar", installation + "/moor.jar"));
-        command.addAll(List.of(role, "--hostname", "localhost", "--data", home + "/" + role));
-        command.addAll(List.of(options));
+        command.addAll(List.of(role, "--hostname", "localhost", "--data", home + "/" + name.replace(':', '-')));
+        command.addAll(options);
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        home.resolve(role + ".log").toFile()));
+                        home.resolve(name + ".log").toFile()));
         builder.environment().clear();
         builder.environment().putAll(Map.of("HOME", home.toString(), "PATH", "/usr/bin:/bin"));
-        processes.put(role, builder.start());
+        processes.put(name, builder.start());
     }
 }

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Tag("upgrade")
 class UpgradeTest {
-    private static final Path CURRENT =
-            Path.of("../launcher/target").toAbsolutePath().normalize();
+    static final Path CURRENT = Path.of("../launcher/target").toAbsolutePath().normalize();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
@@ -74,8 +73,7 @@ class UpgradeTest {
     }
 
     /** A restarted task would leave a dead pid and add another. */
-    private static void assertTasksSurviveAndNewOnesStart(ProcessCluster cluster, String name, int tasks)
-            throws Exception {
+    static void assertTasksSurviveAndNewOnesStart(ProcessCluster cluster, String name, int tasks) throws Exception {
         cluster.runInEachFramework(name);
 
         assertThat(cluster.pids()).hasSize(tasks + 3).allMatch(UpgradeTest::isAlive);

@@ -3,6 +3,7 @@ package io.moorage.cli.plugin;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.hosting.PluginFolder;
@@ -52,17 +53,18 @@ public record OperatorZips(Path folder) {
     /** That of the master at an address; its data must be on this host. */
     public static OperatorZips of(MasterAddress master, Optional<Path> data, Surroundings surroundings) {
         var folder = data.or(() -> CurrentMaster.read(surroundings).map(CurrentMaster::data))
-                .map(OperatorZips::masterData)
+                .map(dir -> masterData(dir, master))
                 .filter(dir -> port(dir).equals(Optional.of(master.port())));
         return folder.map(dir -> new OperatorZips(dir.resolve("plugins")))
-                .orElseThrow(() -> FailedException.refused(
-                        "Cannot copy the zip to the master at %s.".formatted(master),
-                        data.map(dir ->
-                                        "'%s' is not that master's data directory: ports.json is missing or lists a different port."
-                                                .formatted(dir))
-                                .orElse("That master was not started by the most recent 'moor up' on this host."),
-                        "Run this on the master's host and pass its data directory with --data DIR; zips are never "
-                                + "sent over the network."));
+                .orElseThrow(
+                        () -> FailedException.refused(
+                                "Cannot copy the zip to the master at %s.".formatted(master),
+                                data.map(dir ->
+                                                "'%s' is not that master's data directory: ports.json is missing or lists a different port."
+                                                        .formatted(dir))
+                                        .orElse(
+                                                "That master was not started by the most recent 'moor up' on this host."),
+                                "Run this on the master's host and pass its data directory with --data DIR; clients cannot upload zips."));
     }
 
     /** Returns whether a data directory belongs to a master, alone or as part of {@code moor up}. */
@@ -75,6 +77,12 @@ public record OperatorZips(Path folder) {
         var zips = new PluginFolder(masterData(data).resolve("plugins"));
         zips.look(false);
         return zips.zips().stream().anyMatch(zip -> zip.id().value().equals(id));
+    }
+
+    private static Path masterData(Path data, MasterAddress master) {
+        var local = new LocalMasters(data);
+        int index = local.read().indexOf(master);
+        return index < 0 ? masterData(data) : local.directory(index);
     }
 
     private static Path masterData(Path data) {

@@ -14,6 +14,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
+import io.moorage.master.replication.PluginReplication;
 import io.moorage.workload.TurnScheduler;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -51,6 +52,7 @@ public final class PluginHost implements AutoCloseable {
     private final Map<String, HostedPlugin> byId = new ConcurrentSkipListMap<>();
     private final WantedPlugins wanted;
     private final PluginActions actions;
+    private volatile Optional<PluginReplication> replication = Optional.empty();
     private final PluginPaths paths = new PluginPaths();
     private final LedPlugins led;
     private final StateLimit stateLimit = StateLimit.ofThisProcess();
@@ -312,7 +314,14 @@ public final class PluginHost implements AutoCloseable {
      * @return fails with a {@link PluginActionException}
      */
     public CompletableFuture<PluginStatus> install(String file, String sha256, SettingChanges changes) {
-        return actions.install(file, sha256, changes);
+        return replication
+                .map(copies -> copies.install(file, sha256, name -> actions.install(name, sha256, changes)))
+                .orElseGet(() -> actions.install(file, sha256, changes));
+    }
+
+    /** Makes installations fetch zips from other masters, and wait for their copies. */
+    public void replicatedBy(PluginReplication copies) {
+        replication = Optional.of(copies);
     }
 
     /** Ends an operator's plugin and its framework; a bundled one of its id goes on instead, with the framework. */

@@ -7,6 +7,7 @@ import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.hosting.UnpackedZips;
+import io.moorage.master.replication.ZipStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -179,7 +180,7 @@ final class PluginZips implements AutoCloseable {
         try {
             for (var zip : operators.zips()) {
                 if (zip.id().equals(id) && which.test(zip)) {
-                    Files.deleteIfExists(zip.file());
+                    ZipStore.delete(zip);
                 }
             }
             return true;

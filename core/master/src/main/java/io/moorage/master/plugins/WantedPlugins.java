@@ -5,6 +5,7 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SettingChanges;
+import io.moorage.master.replication.ZipStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,14 +54,34 @@ final class WantedPlugins implements AutoCloseable {
     /** Hosts what is bundled and not overridden; the operator's zips follow when a leadership begins, for it knows what is wanted. */
     void load() {
         zips.load();
-        var overridden = zips.operators().stream().map(PluginZip::id).toList();
+        hostBundled();
+        list(List.of());
+        thread.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void hostBundled() {
         zips.bundled().forEach((id, zip) -> {
-            if (!overridden.contains(id)) {
+            if (host.plugin(id).isEmpty() && !isOverridden(id)) {
                 host.add(zips.source(zip, true));
             }
         });
-        list(List.of());
-        thread.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private boolean isOverridden(PluginId id) {
+        return host.led().wanted(id).isPresent()
+                || zips.operators().stream().anyMatch(zip -> zip.id().equals(id));
+    }
+
+    /** Returns to the state after {@link #load}, because another leader may replace or remove any plugin. */
+    private void standBy() {
+        for (var plugin : host.hosted()) {
+            var source = plugin.source();
+            boolean fromZip = source instanceof ZipSource || source instanceof ChildSource;
+            if (fromZip && !isClaimed(plugin.id()) && (!source.bundled() || isOverridden(plugin.id()))) {
+                host.drop(plugin.id());
+            }
+        }
+        hostBundled();
     }
 
     /** Something changed that concerns plugins. From any thread. */
@@ -135,10 +156,12 @@ final class WantedPlugins implements AutoCloseable {
         if (host.led().leads()) {
             var found = new LinkedHashMap<PluginId, List<PluginZip>>();
             host.led().wanted().keySet().forEach(id -> found.put(id, new ArrayList<>()));
-            zips.operators()
+            zips.operators().stream()
+                    .filter(zip -> found.containsKey(zip.id()) || !ZipStore.isReplica(zip))
                     .forEach(zip -> found.computeIfAbsent(zip.id(), id -> new ArrayList<>())
                             .add(zip));
             found.forEach((id, ofId) -> settle(id, ofId).ifPresent(rows::add));
+            hostBundled();
             host.hosted().forEach(this::place);
             if (!settled
                     && found.keySet().stream()
@@ -146,6 +169,8 @@ final class WantedPlugins implements AutoCloseable {
                 settled = true;
                 host.changed();
             }
+        } else {
+            standBy();
         }
         list(rows);
     }
