@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,7 +40,8 @@ final class DockerExec implements ExecProcess {
     private final String id;
     private final ExecStream stream;
     private final long pid;
-    private final boolean local;
+    private final boolean sameHost;
+    private final boolean signalsDirectly;
     private final Optional<ProcessHandle> handle;
     private volatile int lastSignal;
 
@@ -62,20 +64,21 @@ final class DockerExec implements ExecProcess {
         try {
             var started = awaitState(state -> state.getPidLong() != 0 || state.getExitCodeLong() != null);
             pid = started.getPidLong();
-            local = canSignal(containerPid, started.getContainerID());
+            sameHost = visible(containerPid, started.getContainerID());
+            signalsDirectly = sameHost
+                    && Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
         } catch (IOException e) {
             stream.close();
             throw e;
         }
-        handle = local && pid > 1 ? ProcessHandle.of(pid) : Optional.empty();
+        handle = sameHost && pid > 1 ? ProcessHandle.of(pid) : Optional.empty();
         request.terminal().ifPresent(this::resize); // Older engines ignore the initial size.
     }
 
-    private static boolean canSignal(long containerPid, String containerId) {
+    private static boolean visible(long containerPid, String containerId) {
         try {
-            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)
-                    && Files.readString(Path.of("/proc/" + containerPid + "/cgroup"))
-                            .contains(containerId);
+            return Files.readString(Path.of("/proc/" + containerPid + "/cgroup"))
+                    .contains(containerId);
         } catch (IOException onAnotherHost) {
             return false;
         }
@@ -88,8 +91,14 @@ final class DockerExec implements ExecProcess {
 
     @Override
     public ExitStatus await(Consumer<byte[]> stdout, Consumer<byte[]> stderr) {
-        // The engine resets the connection if the command leaves input unread.
-        attempt(() -> stream.copy(stdout, stderr));
+        try (var thread = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name("docker-exec-output").factory())) {
+            var output = new ExecOutput(
+                    thread,
+                    () -> sameHost && handle.filter(ProcessHandle::isAlive).isEmpty());
+            // The engine resets the connection if the command leaves input unread.
+            attempt(() -> stream.copy(output.to(stdout), output.to(stderr)));
+        }
         try (stream) {
             int code = awaitState(state -> state.getExitCodeLong() != null)
                     .getExitCodeLong()
@@ -102,7 +111,7 @@ final class DockerExec implements ExecProcess {
             return new ExitStatus.Unknown();
         } finally {
             signal(SIGKILL);
-            if (local) {
+            if (signalsDirectly) {
                 marker.killRemaining(pid);
             }
         }
@@ -138,7 +147,7 @@ final class DockerExec implements ExecProcess {
     @Override
     public void signal(int signal) {
         lastSignal = signal;
-        if (local) {
+        if (signalsDirectly) {
             handle.ifPresent(command -> ExecMarker.signal(command, signal));
             return;
         }
