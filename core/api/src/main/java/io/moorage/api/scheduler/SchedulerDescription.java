@@ -2,7 +2,10 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.format.Compatible;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The framework description and HTTP routes of a scheduler.
@@ -11,11 +14,55 @@ import java.util.List;
  *     no trailing slash. A path matches if it equals the prefix or continues it with a slash. Two plugins must not
  *     claim the same prefix. Under {@code /moorage}, a plugin may claim only {@code /moorage/v1/ID} with its own ID,
  *     provided that the master does not use that path.
+ * @param kinds the workload kinds that the scheduler serves, each at {@code /moorage/v1/workloads/KIND}
+ * @param page the scheduler's tab in the web UI
  * @since 0.1
  */
 @Experimental(since = "0.1")
-public record SchedulerDescription(FrameworkInfo framework, List<String> pathPrefixes) {
+public record SchedulerDescription(
+        FrameworkInfo framework,
+        List<String> pathPrefixes,
+
+        @Compatible("An older master does not route the kinds.")
+        List<String> kinds,
+
+        @Compatible("Only shown in the web UI.") Optional<Page> page) {
+    public static final String WORKLOADS_PATH = "/moorage/v1/workloads";
+
     public SchedulerDescription {
         pathPrefixes = List.copyOf(pathPrefixes);
+        kinds = kinds == null ? List.of() : List.copyOf(kinds);
+        for (var kind : kinds) {
+            if (!kind.matches("[a-z][a-z0-9-]{0,62}")) {
+                throw new IllegalArgumentException(
+                        "Kind '%s' is invalid: use up to 63 lower-case letters, digits and hyphens, starting with a letter."
+                                .formatted(kind));
+            }
+        }
+        if (page.isPresent()
+                && pathPrefixes.stream().noneMatch(prefix -> (page.get().path() + "/").startsWith(prefix + "/"))) {
+            throw new IllegalArgumentException("Page '%s' is not under any of the scheduler's path prefixes."
+                    .formatted(page.get().path()));
+        }
+    }
+
+    public SchedulerDescription(FrameworkInfo framework, List<String> pathPrefixes) {
+        this(framework, pathPrefixes, List.of(), Optional.empty());
+    }
+
+    /** Returns a copy that serves the given workload kinds. Two plugins must not serve the same kind. */
+    public SchedulerDescription withKinds(String... names) {
+        return new SchedulerDescription(framework, pathPrefixes, List.of(names), page);
+    }
+
+    /** Returns a copy that has a tab in the web UI. */
+    public SchedulerDescription withPage(String title, String path) {
+        return new SchedulerDescription(framework, pathPrefixes, kinds, Optional.of(new Page(title, path)));
+    }
+
+    /** Returns the path prefixes and the paths of the kinds. */
+    public List<String> servedPaths() {
+        return Stream.concat(pathPrefixes.stream(), kinds.stream().map(kind -> WORKLOADS_PATH + "/" + kind))
+                .toList();
     }
 }

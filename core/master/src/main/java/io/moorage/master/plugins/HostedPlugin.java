@@ -128,7 +128,7 @@ final class HostedPlugin {
 
     /** False if the runner is not wanted any more. */
     boolean opened(PluginRunner runner, SchedulerDescription told) throws PluginRefusedException {
-        host.paths().claim(this, told.pathPrefixes());
+        host.paths().claim(this, told.servedPaths());
         synchronized (this) {
             if (closed || !(runners.isPresent(runner) || runners.isNext(runner))) {
                 return false;
@@ -220,7 +220,7 @@ final class HostedPlugin {
         }
         first.ifPresent(command -> host.submit(incarnation.epoch(), command));
         host.submit(incarnation.epoch(), new Command.SubscribePlugin(id, incarnation, told.framework()));
-        host.paths().keep(this, told.pathPrefixes());
+        host.paths().keep(this, told.servedPaths());
         synchronized (this) {
             if (stage.isCurrent(incarnation) && stage.subscribed()) {
                 submitStop(incarnation);
@@ -253,7 +253,7 @@ final class HostedPlugin {
 
     private void refuseReplacement(String sentence) {
         var told = runners.present().description();
-        host.paths().keep(this, told == null ? List.of() : told.pathPrefixes());
+        host.paths().keep(this, told == null ? List.of() : told.servedPaths());
         pin = Optional.empty();
         runners.failed(sentence);
     }

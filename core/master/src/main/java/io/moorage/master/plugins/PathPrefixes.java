@@ -54,7 +54,8 @@ final class PathPrefixes {
             "scheduler-host",
             "state",
             "tasks",
-            "version");
+            "version",
+            "workloads");
 
     private static final int LENGTH_MAX = 256;
 
@@ -63,9 +64,9 @@ final class PathPrefixes {
     /** Why a description cannot be hosted; empty if it can. */
     static Optional<String> problem(PluginId id, SchedulerDescription description) {
         var prefixes = description.pathPrefixes();
-        if (prefixes.size() > PluginHostConfig.PATH_PREFIXES_MAX) {
+        if (description.servedPaths().size() > PluginHostConfig.PATH_PREFIXES_MAX) {
             return Optional.of("The plugin claims %d paths (limit %d)."
-                    .formatted(prefixes.size(), PluginHostConfig.PATH_PREFIXES_MAX));
+                    .formatted(description.servedPaths().size(), PluginHostConfig.PATH_PREFIXES_MAX));
         }
         for (var prefix : prefixes) {
             if (prefix.length() < 2

@@ -276,7 +276,7 @@ public final class SimulatedCluster {
      */
     public Answer request(String method, String pathAndQuery, String body) {
         var parts = pathAndQuery.split("\\?", 2);
-        if (scheduler.describe().pathPrefixes().stream()
+        if (scheduler.describe().servedPaths().stream()
                 .noneMatch(prefix -> parts[0].equals(prefix) || parts[0].startsWith(prefix + "/"))) {
             return new Answer(404, "No plugin serves '%s'.".formatted(parts[0]));
         }

@@ -1,0 +1,23 @@
+package io.moorage.api.scheduler;
+
+import io.moorage.api.Experimental;
+
+/**
+ * A plugin's own tab in the web UI. The page runs in a sandboxed frame, without the user's token or network access, and
+ * calls the plugin's routes through {@code moorage.fetch}.
+ *
+ * @param title the label of the tab
+ * @param path a path of the plugin that responds to GET with one self-contained HTML document
+ * @since 0.2
+ */
+@Experimental(since = "0.2")
+public record Page(String title, String path) {
+    public static final int TITLE_LENGTH_MAX = 32;
+
+    public Page {
+        if (title.isBlank() || title.length() > TITLE_LENGTH_MAX) {
+            throw new IllegalArgumentException(
+                    "A page title must have 1 to %d characters.".formatted(TITLE_LENGTH_MAX));
+        }
+    }
+}

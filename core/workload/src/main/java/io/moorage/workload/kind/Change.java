@@ -1,0 +1,24 @@
+package io.moorage.workload.kind;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.workload.Turn;
+import io.moorage.workload.http.Call;
+
+/**
+ * An authorized request to create, update, scale or remove one workload.
+ *
+ * @param role the role in which the workload runs
+ */
+@Experimental(since = "0.2")
+public record Change(Turn turn, String id, Role role, Call call) {
+    /** Returns whether the user asked to override a change in progress. */
+    public boolean force() {
+        return call.flag("force", false);
+    }
+
+    /** Returns whether the user asked to delete the workload's data together with the workload. */
+    public boolean purge() {
+        return call.flag("purge", false);
+    }
+}

@@ -1,0 +1,164 @@
+package io.moorage.workload.kind;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.workload.Turn;
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.http.Call;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.SpecReader;
+import java.util.List;
+import java.util.Optional;
+
+/** Serves a {@link WorkloadKind} at {@code /moorage/v1/workloads/KIND}. */
+@Experimental(since = "0.2")
+public final class KindRoutes {
+    public static final int COUNT_MAX = 100_000;
+    private static final int PREFIX_SEGMENTS = 3;
+
+    private final WorkloadKind kind;
+    private final Turn turn;
+    private final Call call;
+    private final Problems problems = new Problems(Dialect.NATIVE);
+
+    private KindRoutes(WorkloadKind kind, Turn turn, Request request) {
+        this.kind = kind;
+        this.turn = turn;
+        this.call = Call.of(request).from(PREFIX_SEGMENTS);
+    }
+
+    /** Returns the name of the kind that a request addresses, or empty for any other path. */
+    public static Optional<String> kindOf(Request request) {
+        return request.path().startsWith(SchedulerDescription.WORKLOADS_PATH + "/")
+                ? Optional.of(Call.of(request).from(PREFIX_SEGMENTS).resource())
+                : Optional.empty();
+    }
+
+    public static Response answer(WorkloadKind kind, Turn turn, Request request) {
+        if (kindOf(request).isEmpty()) {
+            return Answer.message(404, "No such endpoint: %.200s.".formatted(request.path()));
+        }
+        try {
+            return new KindRoutes(kind, turn, request).route();
+        } catch (RejectedException rejected) {
+            return rejected.response();
+        }
+    }
+
+    private Response route() {
+        var id = String.join("/", call.rest());
+        if (id.isEmpty()) {
+            return switch (call.method()) {
+                case "GET", "HEAD" -> list();
+                case "POST" -> submit();
+                default -> Answer.message(405, "Use GET or POST.");
+            };
+        }
+        var workload = kind.find(turn, id)
+                .filter(this::visible)
+                .orElseThrow(() ->
+                        new RejectedException(404, "No %s with ID '%.200s' exists.".formatted(call.resource(), id)));
+        var change = new Change(turn, id, workload.role(), call);
+        return switch (call.method()) {
+            case "GET", "HEAD" -> Answer.json(200, workload.toJson(call.resource()));
+            case "PATCH" -> scale(change, workload.scalable());
+            case "DELETE" -> {
+                kind.remove(change);
+                yield Answer.json(200, result(id));
+            }
+            default -> Answer.message(405, "Use GET, PATCH or DELETE.");
+        };
+    }
+
+    private boolean visible(Workload workload) {
+        return call.parameter("role").map(workload.role().value()::equals).orElse(true);
+    }
+
+    private Response list() {
+        var json = JsonText.object();
+        var list = json.putArray("workloads");
+        for (var id : kind.ids()) {
+            kind.summary(turn, id)
+                    .filter(this::visible)
+                    .ifPresent(workload -> list.add(workload.toJson(call.resource())
+                            .remove(List.of("tasks", "hints", "waiting", "definition"))));
+        }
+        return Answer.json(200, json);
+    }
+
+    private Response submit() {
+        var json = body();
+        var definition = new Cursor(json, problems);
+        if (!definition.text("kind", call.resource(), Cursor.NAME_LENGTH_MAX).equals(call.resource())) {
+            definition.invalidAt("kind", "Must be '%s'.", call.resource());
+        }
+        var id = kind.readId(definition);
+        var named = SpecReader.role(definition);
+        requireValid();
+        var existing = kind.summary(turn, id);
+        var role = named.or(() -> existing.map(Workload::role)).orElse(Role.DEFAULT);
+        json.put("role", role.value());
+        var action = kind.prepare(new Change(turn, id, role, call), definition);
+        definition.rejectUnknown();
+        requireValid();
+        boolean dryRun = call.flag("dryRun", false);
+        if (!dryRun) {
+            action.run();
+        }
+        return Answer.json(
+                existing.isEmpty() && !dryRun ? 201 : 200,
+                result(id).put("created", existing.isEmpty()).put("dryRun", dryRun));
+    }
+
+    private Response scale(Change change, List<String> scalable) {
+        if (scalable.isEmpty()) {
+            throw new RejectedException(422, "'%s' has no scalable component.".formatted(change.id()));
+        }
+        var body = new Cursor(body(), problems);
+        var component = body.text("component", scalable.size() == 1 ? scalable.getFirst() : "", Cursor.NAME_LENGTH_MAX);
+        if (!scalable.contains(component)) {
+            body.invalidAt("component", "Must name a scalable component: %s.", String.join(", ", scalable));
+        }
+        if (!body.has("count")) {
+            body.invalidAt("count", "Is required.");
+        }
+        int count = body.integer("count", 0, 0, COUNT_MAX);
+        body.rejectUnknown();
+        requireValid();
+        kind.scale(change, component, count);
+        return Answer.json(200, result(change.id()).put("component", component).put("count", count));
+    }
+
+    private ObjectNode result(String id) {
+        return JsonText.object().put("kind", call.resource()).put("id", id);
+    }
+
+    private ObjectNode body() {
+        return switch (call.body()) {
+            case Parsed.Document(ObjectNode object) -> object;
+            case Parsed.Document other -> throw new RejectedException(400, "The request body must be a JSON object.");
+            case Parsed.Malformed malformed -> throw new RejectedException(400, malformed.sentence());
+        };
+    }
+
+    private void requireValid() {
+        if (!problems.all().isEmpty()) {
+            var json = JsonText.object().put("message", "The request is not valid.");
+            var details = json.putArray("details");
+            problems.all()
+                    .forEach(problem -> details.addObject()
+                            .put("path", problem.path())
+                            .putArray("errors")
+                            .add(problem.message()));
+            throw new RejectedException(Answer.json(422, json));
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.moorage.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.AgentId;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.offer.WaitingWork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A builder for the report on one workload that the CLI and the web UI show. */
+@Experimental(since = "0.2")
+public final class Workload {
+    /** The progress of a workload. {@code moor run} waits until it is ready, has succeeded or has failed. */
+    public enum State {
+        WAITING,
+        STARTING,
+        READY,
+        STOPPING,
+        SUCCEEDED,
+        FAILED
+    }
+
+    private final Role role;
+    private final ObjectNode json = JsonText.object();
+    private final List<String> scalable = new ArrayList<>();
+    private Optional<State> state = Optional.empty();
+    private long readyTotal;
+    private long desiredTotal;
+    private boolean complete = true;
+
+    /** Starts a report. Callers that are confined to other roles do not see it. */
+    public Workload(String id, Role role) {
+        this.role = role;
+        json.put("id", id).put("role", role.value()).put("message", "");
+        Stream.of("components", "endpoints", "hints", "tasks", "waiting").forEach(json::putArray);
+    }
+
+    /** Sets the state. The default is READY when each component has its desired count, else STARTING or WAITING. */
+    public Workload state(State value) {
+        state = Optional.of(value);
+        return this;
+    }
+
+    /** Sets one line on the current step or the cause of a failure. A new message counts as progress. */
+    public Workload message(String message) {
+        json.put("message", message);
+        return this;
+    }
+
+    /** Adds a named set of similar tasks whose size is fixed, such as a cluster's head. */
+    public Workload component(String name, int ready, int desired) {
+        readyTotal += ready;
+        desiredTotal += desired;
+        complete &= ready == desired;
+        add("components")
+                .put("name", name)
+                .put("ready", ready)
+                .put("desired", desired)
+                .put("scalable", scalable.contains(name));
+        return this;
+    }
+
+    /** Adds a component that {@code moor scale} can resize, such as a cluster's workers. */
+    public Workload scalableComponent(String name, int ready, int desired) {
+        scalable.add(name);
+        return component(name, ready, desired);
+    }
+
+    /** Adds an address at which users reach the workload. The web UI links HTTP and HTTPS URLs. */
+    public Workload endpoint(String name, String address) {
+        add("endpoints").put("name", name).put("address", address);
+        return this;
+    }
+
+    /** Adds a suggested next step, such as the command that submits a job. */
+    public Workload hint(String title, String command) {
+        add("hints").put("title", title).put("command", command);
+        return this;
+    }
+
+    /** Adds a task. Include recent terminal tasks whose output {@code moor logs} should print. */
+    public Workload task(String component, TaskId taskId, AgentId agentId, TaskState taskState) {
+        add("tasks")
+                .put("id", taskId.value())
+                .put("component", component)
+                .put("agentId", agentId.value())
+                .put("state", taskState.name());
+        return this;
+    }
+
+    /** Adds the placement report of a component, for {@code moor explain}. */
+    public Workload waiting(WaitingWork work) {
+        add("waiting").setAll(work.toJson());
+        return this;
+    }
+
+    /** Sets the current definition. It must not contain secret values. */
+    public Workload definition(JsonNode definition) {
+        json.set("definition", definition);
+        return this;
+    }
+
+    Role role() {
+        return role;
+    }
+
+    List<String> scalable() {
+        return scalable;
+    }
+
+    ObjectNode toJson(String kind) {
+        var incomplete = readyTotal == 0 && json.path("tasks").isEmpty() ? State.WAITING : State.STARTING;
+        return JsonText.object()
+                .put("kind", kind)
+                .put("state", state.orElse(complete ? State.READY : incomplete).name())
+                .put("ready", readyTotal)
+                .put("desired", desiredTotal)
+                .setAll(json);
+    }
+
+    private ObjectNode add(String array) {
+        return json.withArrayProperty(array).addObject();
+    }
+}

@@ -1,0 +1,51 @@
+package io.moorage.workload.kind;
+
+import io.moorage.api.Experimental;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.Cursor;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * The operations behind {@code moor run}, {@code ps}, {@code describe}, {@code logs}, {@code scale}, {@code explain} and
+ * {@code rm} for one kind of workload. {@link KindRoutes} handles HTTP, unknown IDs, dry runs and the caller's role.
+ * Methods run in the scheduler's turn, must not block and may throw {@link RejectedException}.
+ */
+@Experimental(since = "0.2")
+public interface WorkloadKind {
+    /** Returns the IDs of all workloads, in the order in which they are listed. */
+    Collection<String> ids();
+
+    /** Reports on a workload, or returns empty if the ID is unknown. */
+    Optional<Workload> find(Turn turn, String id);
+
+    /** Reports on a workload for a list, which shows no tasks, hints or definition. Override it if those are expensive. */
+    default Optional<Workload> summary(Turn turn, String id) {
+        return find(turn, id);
+    }
+
+    /**
+     * Reads a definition, without changing any state, and returns the action that creates or updates the workload. The
+     * action is skipped in a dry run, if the cursor has errors, or if the definition has a field that was not read.
+     *
+     * @param definition the definition, with {@code role} filled in; {@code kind}, {@code id} and {@code role} are already read
+     */
+    Runnable prepare(Change change, Cursor definition);
+
+    /** Resizes an existing {@link Workload#scalableComponent}. The count is at most {@link KindRoutes#COUNT_MAX}. */
+    default void scale(Change change, String component, int count) {
+        throw new RejectedException(422, "This kind of workload cannot be scaled.");
+    }
+
+    /** Stops an existing workload. It may stay visible as STOPPING until its tasks are terminal. */
+    void remove(Change change);
+
+    /** Reads and validates the ID of a definition. By default, it is a DNS label in the field {@code id}. */
+    default String readId(Cursor definition) {
+        var id = definition.requiredText("id", 63);
+        if (!id.isBlank() && !id.matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?")) {
+            definition.invalidAt("id", "Must consist of lower-case letters, digits and inner hyphens.");
+        }
+        return id;
+    }
+}
