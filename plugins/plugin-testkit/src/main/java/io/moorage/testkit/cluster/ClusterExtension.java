@@ -45,14 +45,19 @@ final class ClusterExtension
                         "No scheduler is configured. Add @SchedulerTest(YourFactory.class) to class %s."
                                 .formatted(context.getRequiredTestClass().getSimpleName())));
         SchedulerFactory factory = ReflectionSupport.newInstance(scheduler.value());
-        Settings.apply(List.of(factory), settings(scheduler));
+        Settings.apply(List.of(factory), settings(context));
         Long seed = context.getStore(OURS).get(SEED, Long.class);
         return SimulatedCluster.hosting(factory, seed == null ? Long.getLong(SEED, 1) : seed);
     }
 
-    private static Map<String, String> settings(SchedulerTest scheduler) {
+    private static Map<String, String> settings(ExtensionContext context) {
+        var pairs = AnnotationSupport.findAnnotation(context.getTestMethod(), WithSettings.class)
+                .or(() -> AnnotationSupport.findAnnotation(
+                        context.getRequiredTestClass(), WithSettings.class, context.getEnclosingTestClasses()))
+                .map(found -> List.of(found.value()))
+                .orElse(List.of());
         var settings = new HashMap<String, String>();
-        for (var pair : scheduler.settings()) {
+        for (var pair : pairs) {
             var parts = pair.split("=", 2);
             if (parts.length < 2) {
                 throw new ExtensionConfigurationException("Setting '%s' must have the form KEY=VALUE.".formatted(pair));

@@ -19,7 +19,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface SchedulerTest {
     /** The factory under test. As in a master, it is instantiated with its no-argument constructor. */
     Class<? extends SchedulerFactory> value();
-
-    /** The plugin's settings, each as {@code KEY=VALUE}. They are validated and applied as in a master. */
-    String[] settings() default {};
 }
