@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** A {@code moor master} in a process of its own, with the launcher's flags for it, on a free port. */
 final class BenchMaster implements AutoCloseable {
@@ -31,29 +32,30 @@ final class BenchMaster implements AutoCloseable {
     private final MasterClient client;
     private final int port;
 
-    private BenchMaster(Path folder, boolean temporary, Surroundings surroundings) throws IOException {
+    private BenchMaster(Path folder, boolean temporary, Surroundings surroundings, int port, List<String> options)
+            throws IOException {
         this.folder = folder;
         this.temporary = temporary;
-        port = freePort();
+        this.port = port;
         client = new MasterClient(MasterAddress.parse("127.0.0.1:" + port, "bench"), "bench");
         process = Background.start(
                 surroundings,
                 flags(),
-                List.of(
-                        "master",
-                        "--http",
-                        "127.0.0.1:" + port,
-                        "--data",
-                        folder.resolve("master").toString()),
+                Stream.concat(
+                                Stream.of(
+                                        "master",
+                                        "--http",
+                                        "127.0.0.1:" + port,
+                                        "--data",
+                                        folder.resolve("master").toString()),
+                                options.stream())
+                        .toList(),
                 folder.resolve("master.log"));
     }
 
     /** @param data a folder to use in place of a temporary one; it stays, and with it the log */
     static BenchMaster start(Optional<Path> data, Surroundings surroundings) throws IOException {
-        Path folder = data.isPresent()
-                ? Files.createDirectories(data.get().toAbsolutePath())
-                : Files.createTempDirectory("moor-bench-");
-        var master = new BenchMaster(folder, data.isEmpty(), surroundings);
+        var master = launch(data, surroundings, freePort(), List.of());
         try {
             master.awaitReady();
             return master;
@@ -61,6 +63,20 @@ final class BenchMaster implements AutoCloseable {
             master.close();
             throw failed;
         }
+    }
+
+    /** Starts a master without waiting for it, because one of several is not ready without the others. */
+    static BenchMaster launch(Optional<Path> data, Surroundings surroundings, int port, List<String> options)
+            throws IOException {
+        Path folder = data.isPresent()
+                ? Files.createDirectories(data.get().toAbsolutePath())
+                : Files.createTempDirectory("moor-bench-");
+        return new BenchMaster(folder, data.isEmpty(), surroundings, port, options);
+    }
+
+    /** Sends SIGKILL. */
+    void kill() {
+        process.destroyForcibly();
     }
 
     /** Those of this process, but for its heap and collector. */
@@ -72,13 +88,13 @@ final class BenchMaster implements AutoCloseable {
         return flags;
     }
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    private void awaitReady() {
+    void awaitReady() {
         long end = System.nanoTime() + START_MAX.toNanos();
         while (!client.answers() || !client.get("/moorage/v1/ready").ok()) {
             if (!process.isAlive() || System.nanoTime() > end) {

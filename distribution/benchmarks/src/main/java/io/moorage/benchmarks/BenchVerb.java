@@ -472,6 +472,36 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(
+            description =
+                    "Measure how soon a large cluster's state is served after a failover, and each master's heap.")
+    int grid(
+            @Option(
+                            names = "--agents",
+                            paramLabel = "N",
+                            defaultValue = "10000",
+                            description = "number of simulated agents (default: 10000)")
+                    int agents,
+            @Option(
+                            names = "--tasks",
+                            paramLabel = "N",
+                            defaultValue = "100000",
+                            description = "total number of tasks (default: 100000)")
+                    int tasks,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
+            throws IOException, InterruptedException {
+        if (agents < 1 || tasks < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "All numeric options of 'moor bench grid' must be at least 1.");
+        }
+        var report = new Report(surroundings, "grid");
+        report.put("agents", agents);
+        report.put("tasks", tasks);
+        GridBenchmark.run(data, surroundings, report, agents, tasks);
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Measure offer cycles in the engine with the Mesos allocator workloads.")
     int offers(
             @Option(

@@ -65,23 +65,17 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
     private final Map<TaskId, TaskState> tasks = new HashMap<>();
     private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
     private final CompletableFuture<AgentId> registered = new CompletableFuture<>();
-    private final WebSocket socket;
-    private CompletableFuture<WebSocket> sent;
+    private final Optional<AgentId> knownId;
+    private CompletableFuture<WebSocket> sent = new CompletableFuture<>();
+    private final CompletableFuture<WebSocket> socket = sent;
 
     private LinkedAgent(
-            HttpClient client,
-            URI master,
-            String hostname,
-            Resources resources,
-            Watcher watcher,
-            List<ReportedTask> had) {
+            String hostname, Resources resources, Watcher watcher, List<ReportedTask> had, Optional<AgentId> knownId) {
         this.hostname = hostname;
         this.resources = resources;
         this.watcher = watcher;
         this.had = had;
-        socket = client.newWebSocketBuilder().buildAsync(master, this).join();
-        sent = CompletableFuture.completedFuture(socket);
-        say(new ToMaster.Hello(LinkProtocol.VERSION, "bench"));
+        this.knownId = knownId;
     }
 
     /** Returns once it is admitted. */
@@ -97,10 +91,22 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             Resources resources,
             Watcher watcher,
             List<ReportedTask> had) {
+        return new LinkedAgent(hostname, resources, watcher, had, Optional.empty()).register(client, port);
+    }
+
+    /** Registers with another master, under the same id and with the tasks that it had at first. */
+    LinkedAgent reconnect(HttpClient client, int port) {
+        close();
+        return new LinkedAgent(hostname, resources, watcher, had, Optional.of(registered.join()))
+                .register(client, port);
+    }
+
+    private LinkedAgent register(HttpClient client, int port) {
         var master = URI.create("ws://127.0.0.1:%d/moorage/v1/agent".formatted(port));
-        var agent = new LinkedAgent(client, master, hostname, resources, watcher, had);
-        agent.registered.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-        return agent;
+        socket.complete(client.newWebSocketBuilder().buildAsync(master, this).join());
+        say(new ToMaster.Hello(LinkProtocol.VERSION, "bench"));
+        registered.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return this;
     }
 
     @Override
@@ -141,7 +147,7 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
 
     private void answer(ToAgent message, Instant at) {
         switch (message) {
-            case ToAgent.Leading leading -> list(Optional.empty());
+            case ToAgent.Leading leading -> list(knownId);
             case ToAgent.Named named -> list(Optional.of(named.agentId()));
             case ToAgent.Registered admitted -> registered.complete(admitted.agentId());
             case ToAgent.Refused refused -> registered.completeExceptionally(new IOException(refused.sentence()));
@@ -236,6 +242,6 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
 
     @Override
     public void close() {
-        socket.abort();
+        socket.join().abort();
     }
 }

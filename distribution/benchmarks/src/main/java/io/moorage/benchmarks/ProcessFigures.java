@@ -50,4 +50,17 @@ record ProcessFigures(long pid) {
                         .orElse(0L)
                 / 1e9;
     }
+
+    /** Runs a full collection in the JVM; returns false if there is no {@code jcmd} or it fails. */
+    boolean collectGarbage() throws IOException, InterruptedException {
+        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        if (!Files.isExecutable(jcmd)) {
+            return false;
+        }
+        var process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.run")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        return process.waitFor() == 0;
+    }
 }

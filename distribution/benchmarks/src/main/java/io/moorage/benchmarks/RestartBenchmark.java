@@ -3,8 +3,6 @@ package io.moorage.benchmarks;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.host.RuntimeChoice;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -75,34 +73,14 @@ record RestartBenchmark(BenchCluster cluster, Report report) {
                 "s");
         report.single(size + "StateMib", size + ": stored state", metric("moorage_state_bytes") / MIB, "MiB");
         report.single(size + "RssMib", size + ": resident memory", cluster.up().residentMib(), "MiB");
-        if (collectGarbage()) {
+        if (cluster.up().collectGarbage()) {
             report.single(size + "HeapMib", size + ": live heap", metric("moorage_heap_used_bytes") / MIB, "MiB");
         } else {
             report.say("Cannot measure the live heap without jcmd. Set MOOR_JAVA_HOME to a JDK.");
         }
     }
 
-    private boolean collectGarbage() throws IOException, InterruptedException {
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        if (!Files.isExecutable(jcmd)) {
-            return false;
-        }
-        var process = new ProcessBuilder(
-                        jcmd.toString(), Long.toString(cluster.up().pid()), "GC.run")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor() == 0;
-    }
-
     private double metric(String name) {
-        return cluster.master()
-                .get("/metrics")
-                .text()
-                .lines()
-                .filter(line -> line.startsWith(name + " "))
-                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
-                .findFirst()
-                .orElseThrow();
+        return MasterMetrics.read(cluster.master(), name);
     }
 }

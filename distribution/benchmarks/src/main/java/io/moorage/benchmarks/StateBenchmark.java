@@ -44,18 +44,7 @@ final class StateBenchmark {
     void measure(int agents, int tasks, int pollers, Duration time) throws IOException, InterruptedException {
         var client = HttpClient.newHttpClient();
         try (var framework = new WireFramework(master.port(), Encoding.PROTOBUF)) {
-            for (int i = 0; i < agents; i++) {
-                int from = (int) ((long) tasks * i / agents);
-                int to = (int) ((long) tasks * (i + 1) / agents);
-                LinkedAgent.connect(
-                        client,
-                        master.port(),
-                        "simulated-" + i,
-                        Resources.of(32, 65_536, 100_000),
-                        NOBODY,
-                        running(framework.id(), from, to));
-                report.progress("agents", i + 1, agents);
-            }
+            connectAgents(client, framework.id(), agents, tasks);
             framework.declineFor(time.dividedBy(3)); // its code is not compiled yet
             double alone = framework.declineFor(time) / (double) time.toSeconds();
             var one = poll(1, framework, time);
@@ -76,6 +65,24 @@ final class StateBenchmark {
         } finally {
             client.shutdownNow(); // and with it the agents
         }
+    }
+
+    /** Registers agents that together run that many tasks of the framework. */
+    List<LinkedAgent> connectAgents(HttpClient client, FrameworkId framework, int agents, int tasks) {
+        var connected = new ArrayList<LinkedAgent>();
+        for (int i = 0; i < agents; i++) {
+            int from = (int) ((long) tasks * i / agents);
+            int to = (int) ((long) tasks * (i + 1) / agents);
+            connected.add(LinkedAgent.connect(
+                    client,
+                    master.port(),
+                    "simulated-" + i,
+                    Resources.of(32, 65_536, 100_000),
+                    NOBODY,
+                    running(framework, from, to)));
+            report.progress("agents", i + 1, agents);
+        }
+        return connected;
     }
 
     private static List<ReportedTask> running(FrameworkId framework, int from, int to) {

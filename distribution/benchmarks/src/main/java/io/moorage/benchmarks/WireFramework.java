@@ -138,6 +138,11 @@ final class WireFramework implements AutoCloseable {
         return heard.removeFirst();
     }
 
+    void suppress() throws IOException {
+        call("SUPPRESS", "suppress", builder("scheduler.Call.Suppress").build());
+        calls.flush();
+    }
+
     private void call(String type, String member, Message body) throws IOException {
         if (!room.tryAcquire()) {
             calls.flush();
