@@ -183,7 +183,7 @@ final class OneNetwork {
 
     private long connected() {
         long connected = 0;
-        for (var one : json("/moorage/v1/state").path("agents")) {
+        for (var one : json("/moorage/v1/state?partial=true").path("agents")) {
             connected += one.path("connected").asBoolean() ? 1 : 0;
         }
         return connected;

@@ -115,7 +115,10 @@ final class Replay implements AutoCloseable {
     private URI asked(Exchange exchange) {
         var host = exchange.request().header("host");
         int agent = host.charAt(host.length() - 1) - '1';
-        return (agent < 0 ? cluster.master() : cluster.agents().get(agent)).resolve(translated(exchange.path()));
+        var path = translated(exchange.path());
+        return agent < 0
+                ? cluster.master().resolve(cluster.allowingPartialState(path))
+                : cluster.agents().get(agent).resolve(path);
     }
 
     private void exchange(Exchange exchange) {

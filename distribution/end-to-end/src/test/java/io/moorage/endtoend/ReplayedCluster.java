@@ -47,6 +47,7 @@ final class ReplayedCluster implements AutoCloseable {
     private final Map<Kind, Agent> agents = new EnumMap<>(Kind.class);
     private List<Kind> named = List.of();
     private int agentsStarted;
+    private boolean agentAwaited;
     final MasterClient client = new MasterClient(MasterAddress.parse(address, "the test"), "the test");
 
     private record Agent(MoorProcess process, int port) {}
@@ -180,6 +181,7 @@ final class ReplayedCluster implements AutoCloseable {
             agents.get(silenced).process().signal("STOP");
             master.killHard();
             master = startMaster(SILENCED_MAX);
+            agentAwaited = true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -187,7 +189,13 @@ final class ReplayedCluster implements AutoCloseable {
         }
     }
 
+    /** Mesos omits the tasks of an agent that has not re-registered. Moorage does so only on request. */
+    String allowingPartialState(String path) {
+        return agentAwaited ? path + (path.contains("?") ? "&" : "?") + "partial=true" : path;
+    }
+
     void wakeAgent(Kind kind) {
+        agentAwaited = false;
         try {
             agents.get(kind).process().signal("CONT");
         } catch (IOException e) {

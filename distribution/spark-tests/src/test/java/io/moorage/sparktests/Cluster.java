@@ -61,7 +61,7 @@ final class Cluster implements AutoCloseable {
     }
 
     List<JsonNode> tasks() throws IOException {
-        return get("/tasks").path("tasks").valueStream().toList();
+        return get("/tasks?partial=true").path("tasks").valueStream().toList();
     }
 
     List<JsonNode> running() throws IOException {

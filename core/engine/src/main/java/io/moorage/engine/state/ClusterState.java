@@ -52,7 +52,14 @@ public record ClusterState(Decided decided, Live live) {
     /** Returns the awaited agents whose tasks are unknown. While there are any, a list of tasks is incomplete. */
     public List<AgentId> unknownAgents() {
         return live.awaited().keySet().stream()
-                .filter(id -> agent(id).isEmpty())
+                .filter(id -> agent(id).isEmpty() && !isDrained(id))
                 .toList();
+    }
+
+    /** A drained agent has no tasks, and is often switched off. */
+    private boolean isDrained(AgentId id) {
+        return decided.agent(id)
+                .filter(agent -> agent.drain().isPresent() && !agent.draining())
+                .isPresent();
     }
 }
