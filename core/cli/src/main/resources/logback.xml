@@ -9,10 +9,8 @@
     </encoder>
   </appender>
   <logger name="io.moorage" level="INFO"/>
-  <!-- They warn of what the grid's settings switch off on purpose, and of the end that a close asks for. -->
-  <logger name="com.hazelcast.spi.impl.operationexecutor.slowoperationdetector" level="ERROR"/>
-  <logger name="com.hazelcast.internal.networking.nio.iobalancer" level="ERROR"/>
-  <logger name="com.hazelcast.instance.impl.Node" level="ERROR"/>
+  <!-- Hazelcast warns about features that are disabled on purpose, and at length about every member that joins or leaves. -->
+  <logger name="com.hazelcast" level="ERROR"/>
   <!-- On a host with loopback alone it would say, for each of the two Nettys, that it made up a number that nothing of ours uses. -->
   <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <logger name="org.apache.ratis.thirdparty.io.netty.util.internal.MacAddressUtil" level="ERROR"/>

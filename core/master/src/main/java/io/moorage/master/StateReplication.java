@@ -97,7 +97,7 @@ final class StateReplication implements FollowerCopy.Listener {
         if (members.renamed()) {
             grid.restart();
         }
-        if (!loop.readable().leads() && !loop.holdsLease()) {
+        if (!loop.readable().leads() && !peers.leader().equals(Optional.of(peers.self()))) {
             events.disconnect();
         }
         reads.check(position -> grid.follow(position.term(), !reads.keepsUp(), this));

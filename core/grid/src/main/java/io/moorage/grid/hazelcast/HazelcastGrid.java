@@ -108,11 +108,17 @@ public final class HazelcastGrid implements GridMember {
         instance.getCluster().addMembershipListener(new MembershipAdapter() {
             @Override
             public void memberAdded(MembershipEvent event) {
+                LOG.info(
+                        "A member joined the grid, which now has {}.",
+                        event.getMembers().size());
                 fire(onJoin);
             }
 
             @Override
             public void memberRemoved(MembershipEvent event) {
+                LOG.info(
+                        "A member left the grid, which now has {}.",
+                        event.getMembers().size());
                 fire(onLoss);
             }
         });

@@ -2,6 +2,7 @@ package io.moorage.master.grid;
 
 import io.moorage.grid.hazelcast.GridTransport;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -9,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
@@ -30,6 +32,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries the grid's connections through the masters' HTTP ports, and so through their mutual TLS.
@@ -45,6 +49,7 @@ public final class GridTunnels implements GridTransport {
     public static final String PATH = Peers.PATH + "/grid";
     public static final String LOOPBACK = "127.0.0.1";
 
+    private static final Logger LOG = LoggerFactory.getLogger(GridTunnels.class);
     private static final String PROTOCOL = "moorage-grid";
     private static final int TICKET_BYTES = 36;
     private static final int TIMEOUT_MILLIS = 3_000;
@@ -56,6 +61,7 @@ public final class GridTunnels implements GridTransport {
     private final NetClient local;
     private final Map<String, NetSocket> outgoing = new ConcurrentHashMap<>();
     private final Set<String> incoming = ConcurrentHashMap.newKeySet();
+    private final Map<NetSocket, String> peerOfTunnel = new ConcurrentHashMap<>();
     private volatile int memberPort;
 
     /** Opened on first use, so a single master has none. Confined to {@link #context}. */
@@ -65,8 +71,24 @@ public final class GridTunnels implements GridTransport {
         this.vertx = vertx;
         this.peers = peers;
         context = vertx.getOrCreateContext();
-        masters = vertx.createHttpClient(peers.clientOptions().setConnectTimeout(TIMEOUT_MILLIS));
+        masters = MasterClientOptions.client(
+                vertx, peers.clientOptions().setConnectTimeout(TIMEOUT_MILLIS), new PoolOptions());
         local = vertx.createNetClient();
+        peers.onChange(this::disconnectRemovedMasters);
+    }
+
+    private void disconnectRemovedMasters() {
+        var members = peers();
+        peerOfTunnel.forEach((tunnel, peer) -> {
+            if (!members.contains(peer)) {
+                tunnel.close();
+            }
+        });
+    }
+
+    private NetSocket track(NetSocket tunnel, String peer) {
+        peerOfTunnel.put(tunnel, peer);
+        return tunnel.closeHandler(closed -> peerOfTunnel.remove(tunnel));
     }
 
     /** Sets the port of this master's member; 0 while it has none. */
@@ -112,18 +134,22 @@ public final class GridTunnels implements GridTransport {
                 .putHeader("upgrade", PROTOCOL)
                 .setTimeout(TIMEOUT_MILLIS);
         return masters.request(options)
-                .compose(request -> request.connect().compose(response -> {
-                    if (response.statusCode() != 101) {
-                        request.connection().close();
-                        return Future.failedFuture("status " + response.statusCode());
-                    }
-                    outgoing.put(ticket, response.netSocket().pause());
-                    vertx.setTimer(
-                            TIMEOUT_MILLIS,
-                            timer ->
-                                    Optional.ofNullable(outgoing.remove(ticket)).ifPresent(NetSocket::close));
-                    return Future.<Void>succeededFuture();
-                }));
+                .compose(request -> request.exceptionHandler(
+                                error -> LOG.debug("The grid tunnel to master {} failed.", peer, error))
+                        .connect()
+                        .compose(response -> {
+                            if (response.statusCode() != 101) {
+                                request.connection().close();
+                                return Future.failedFuture("status " + response.statusCode());
+                            }
+                            outgoing.put(
+                                    ticket, track(response.netSocket(), peer).pause());
+                            vertx.setTimer(
+                                    TIMEOUT_MILLIS,
+                                    timer -> Optional.ofNullable(outgoing.remove(ticket))
+                                            .ifPresent(NetSocket::close));
+                            return Future.<Void>succeededFuture();
+                        }));
     }
 
     private Future<NetServer> relay() {
@@ -156,8 +182,9 @@ public final class GridTunnels implements GridTransport {
     /** Handles {@link #PATH}, after the caller was authenticated as a master. */
     public void handle(RoutingContext routing) {
         var request = routing.request();
+        var peer = request.getParam("from", "");
         int port = memberPort;
-        if (!PROTOCOL.equals(request.getHeader("upgrade")) || !peers().contains(request.getParam("from", ""))) {
+        if (!PROTOCOL.equals(request.getHeader("upgrade")) || !peers().contains(peer)) {
             reject(routing, 403, "This path only accepts grid connections from the other masters.");
             return;
         }
@@ -170,7 +197,9 @@ public final class GridTunnels implements GridTransport {
             vertx.setTimer(TIMEOUT_MILLIS, timer -> incoming.remove(ticket));
             member.pause().write(ticket);
             request.response().putHeader("connection", "Upgrade").putHeader("upgrade", PROTOCOL);
-            request.toNetSocket().onSuccess(tunnel -> splice(member, tunnel)).onFailure(error -> member.close());
+            request.toNetSocket()
+                    .onSuccess(tunnel -> splice(member, track(tunnel, peer)))
+                    .onFailure(error -> member.close());
         });
     }
 
@@ -186,12 +215,18 @@ public final class GridTunnels implements GridTransport {
         var ticket = new String(socket.getInputStream().readNBytes(TICKET_BYTES), StandardCharsets.US_ASCII);
         socket.setSoTimeout(0);
         if (!incoming.remove(ticket)) {
-            throw new IOException("Rejected a connection to the grid port that did not come from a master.");
+            LOG.warn("Rejected a connection to the grid port that did not come from a master.");
+            throw new IOException("Invalid ticket.");
         }
     }
 
     private static void splice(NetSocket one, NetSocket other) {
-        one.pipeTo(other).onComplete(done -> one.close());
-        other.pipeTo(one).onComplete(done -> other.close());
+        pipe(one, other);
+        pipe(other, one);
+    }
+
+    /** Hazelcast closes its connections with a reset, which is not worth logging. */
+    private static void pipe(NetSocket from, NetSocket to) {
+        from.pipeTo(to).onComplete(done -> from.exceptionHandler(error -> {}).close());
     }
 }

@@ -68,8 +68,10 @@ public final class Standby {
         var options = MasterClientOptions.of(trust)
                 .setConnectTimeout(CONNECT_MILLIS)
                 .setIdleTimeout(HttpEndpoint.IDLE_SECONDS); // a leader whose host died never ends its answers
-        client = vertx.createHttpClient(
-                options, new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
+        client = MasterClientOptions.client(
+                vertx,
+                options,
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
         vertx.setPeriodic(LEADER_CHECK_MILLIS, timer -> closeOutdatedConnections());
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)
                 .origin(context -> toLeader())

@@ -3,6 +3,7 @@ package io.moorage.master.http;
 import io.moorage.grid.LeaderPosition;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -10,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
@@ -42,7 +44,8 @@ public final class StandbyReads {
         this.peers = peers;
         this.loop = loop;
         this.events = events;
-        client = vertx.createHttpClient(peers.clientOptions().setConnectTimeout((int) REQUEST_TIMEOUT.toMillis()));
+        client = MasterClientOptions.client(
+                vertx, peers.clientOptions().setConnectTimeout((int) REQUEST_TIMEOUT.toMillis()), new PoolOptions());
     }
 
     /** Handles {@link #PATH} on the leader. */
