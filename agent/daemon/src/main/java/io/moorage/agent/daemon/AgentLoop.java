@@ -128,7 +128,7 @@ final class AgentLoop implements AutoCloseable {
             ended.complete(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             ended.complete("The agent event loop was interrupted.");
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("Stopping the agent: an invariant was violated while processing one of {}", group, e);
             ended.complete("The agent stopped because an invariant was violated: %s".formatted(e));
         }
