@@ -95,6 +95,14 @@ final class PrivateCluster {
         return Files.readAllLines(Path.of(file));
     }
 
+    /** Runs a script in a service's task with {@code moor exec}. */
+    List<String> exec(String id, String script) throws Exception {
+        await(() -> get("/v2/apps/" + id), app -> app.at("/app/tasksRunning").asInt() == 1);
+        var command = new ArrayList<>(moor("exec " + id + " -- sh -c"));
+        command.add(script);
+        return run(command).lines().toList();
+    }
+
     String failure(String id) throws Exception {
         return await(() -> get("/v2/apps/" + id).at("/app/lastTaskFailure/message"), JsonNode::isTextual)
                 .asText();

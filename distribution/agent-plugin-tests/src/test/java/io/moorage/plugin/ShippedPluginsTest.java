@@ -109,6 +109,8 @@ class ShippedPluginsTest {
         for (var user : List.of("root", "nobody")) {
             assertThat(cluster.task(user, "'user': '%s', 'taskKillGracePeriodSeconds': 60".formatted(user), script))
                     .containsExactly(NO_CAPABILITIES, "1", user, "bwrap", "public", "/tmp", "/dev/shm", ".");
+            assertThat(cluster.exec(user, PRIVILEGES + "cat /proc/1/comm"))
+                    .containsExactly(NO_CAPABILITIES, "1", "bwrap");
             cluster.delete(user);
             assertThat(cluster.report(user + "-stopped")).containsExactly("stopped");
         }
@@ -120,7 +122,9 @@ class ShippedPluginsTest {
         var served = BLUE + """
                 , 'container': {'type': 'MESOS', 'portMappings': [{'containerPort': 80, 'hostPort': 31007}]},
                 'healthChecks': [{'protocol': 'MESOS_HTTP', 'path': '/', 'intervalSeconds': 2, 'timeoutSeconds': 1,
-                                  'delaySeconds': 0, 'maxConsecutiveFailures': 0}]
+                                  'delaySeconds': 0, 'maxConsecutiveFailures': 0},
+                                 {'protocol': 'COMMAND', 'command': {'value': 'curl -f 127.0.0.1'}, 'delaySeconds': 0,
+                                  'intervalSeconds': 5, 'timeoutSeconds': 4, 'maxConsecutiveFailures': 0}]
                 """;
         assertThat(cluster.task(
                         "web",
@@ -181,6 +185,7 @@ class ShippedPluginsTest {
             cluster.delete("container");
             assertThat(cluster.task("process", all + BLUE + ", 'user': 'nobody'", script + visibleGpus(files)))
                     .isEqualTo(expected);
+            assertThat(cluster.exec("process", script + visibleGpus(files))).isEqualTo(expected);
         } finally {
             cluster.run(List.of("docker", "rmi", "--force", image));
         }

@@ -1,0 +1,43 @@
+package io.moorage.plugin;
+
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.resource.ResourceType;
+import io.moorage.plugin.gpu.NvidiaGpus;
+import io.moorage.plugin.licenses.Licenses;
+import io.moorage.testkit.agent.IsolatorContract;
+import io.moorage.testkit.agent.ResourceTypeContract;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import org.junit.jupiter.api.Nested;
+
+/** The test kit's contracts, for the plugins that need nothing of the host. */
+class ContractsTest {
+    @Nested
+    class LicensesType extends ResourceTypeContract {
+        @Override
+        protected ResourceType create() {
+            return new Licenses();
+        }
+
+        @Override
+        protected Map<String, String> settings() throws IOException {
+            return Map.of(
+                    "file",
+                    Files.writeString(directory().resolve("seats"), "a\nb\n").toString());
+        }
+    }
+
+    @Nested
+    class GpuIsolator extends IsolatorContract {
+        @Override
+        protected Isolator create() {
+            return new NvidiaGpus();
+        }
+
+        @Override
+        protected Map<String, String> settings() {
+            return Map.of("driver-dir", directory().toString(), "hide", "false");
+        }
+    }
+}
