@@ -24,7 +24,7 @@ final class PrivateCluster {
     private static final Path BUILD =
             Path.of("../launcher/target").toAbsolutePath().normalize();
     private static final String MASTER = "127.0.0.1:5050";
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path home;
     private final Process namespaces;
@@ -74,7 +74,8 @@ final class PrivateCluster {
         app.put("id", id).put("cpus", 0.1).put("mem", 32);
         app.put(
                 "cmd",
-                "cd $MESOS_SANDBOX; {\n%s\n} >draft 2>&1; mv draft %s.report; sleep 3600 & wait".formatted(script, id));
+                "cd $MESOS_SANDBOX || exit; {\n%s\n} >draft 2>&1; mv draft %s.report; sleep 3600 & wait"
+                        .formatted(script, id));
         curl("-H", "content-type:application/json", "--data", app.toString(), MASTER + "/v2/apps");
     }
 
@@ -101,6 +102,11 @@ final class PrivateCluster {
         var command = new ArrayList<>(moor("exec " + id + " -- sh -c"));
         command.add(script);
         return run(command).lines().toList();
+    }
+
+    JsonNode awaitHealthy(String id) throws Exception {
+        return await(
+                () -> get("/v2/apps/" + id), app -> app.at("/app/tasksHealthy").asInt() == 1);
     }
 
     String failure(String id) throws Exception {

@@ -96,15 +96,16 @@ class ShippedPluginsTest {
         Files.writeString(files.resolve("public"), "public\n");
         // Without 'writable', the private /tmp would already hide the agent's data.
         cluster.install("sandbox", "writable=" + home, "hidden=" + secret);
-        var keeper = cluster.run(List.of("find", home.toString(), "-name", "keeper"));
+        var agentData = cluster.run(List.of("find", home.toString(), "-name", "agent-plugins"));
+        assertThat(Path.of(agentData)).startsWith(home);
         var script = PRIVILEGES + """
                 id -un; cat /proc/1/comm %1$s/secret %1$s/public
                 for path in /etc /var /proc/sys/kernel/hostname /sys/fs/cgroup /tmp /dev/shm .; do
                   test -w $path && echo $path
                 done
-                test -e %2$s && echo keeper; find /dev -type b
+                test -e %2$s && echo agent data; find /dev -type b
                 trap 'sleep 1; echo stopped >draft; mv draft $(id -un)-stopped.report; exit' TERM
-                """.formatted(files, keeper);
+                """.formatted(files, agentData);
 
         for (var user : List.of("root", "nobody")) {
             assertThat(cluster.task(user, "'user': '%s', 'taskKillGracePeriodSeconds': 60".formatted(user), script))
@@ -122,23 +123,24 @@ class ShippedPluginsTest {
         var served = BLUE + """
                 , 'container': {'type': 'MESOS', 'portMappings': [{'containerPort': 80, 'hostPort': 31007}]},
                 'healthChecks': [{'protocol': 'MESOS_HTTP', 'path': '/', 'intervalSeconds': 2, 'timeoutSeconds': 1,
-                                  'delaySeconds': 0, 'maxConsecutiveFailures': 0},
-                                 {'protocol': 'COMMAND', 'command': {'value': 'curl -f 127.0.0.1'}, 'delaySeconds': 0,
-                                  'intervalSeconds': 5, 'timeoutSeconds': 4, 'maxConsecutiveFailures': 0}]
+                                  'delaySeconds': 0, 'maxConsecutiveFailures': 0}]
                 """;
         assertThat(cluster.task(
                         "web",
                         served,
                         "echo hello >index.html; busybox httpd; echo $MESOS_CONTAINER_IP; cat /etc/resolv.conf"))
                 .containsExactly("10.77.0.2", "nameserver 10.77.0.1");
-        var app = PrivateCluster.await(
-                () -> cluster.get("/v2/apps/web"),
-                web -> web.at("/app/tasksHealthy").asInt() == 1);
+        var app = cluster.awaitHealthy("web");
         assertThat(app.at("/app/tasks/0/ipAddresses/0/ipAddress").asText()).isEqualTo("10.77.0.2");
         assertThat(cluster.curl("10.77.0.1:31007")).isEqualTo("hello");
 
         cluster.restart();
-        assertThat(cluster.task("client", BLUE, "curl -sS 10.77.0.2")).containsExactly("hello");
+        var checked = BLUE + """
+                , 'healthChecks': [{'protocol': 'COMMAND', 'command': {'value': 'grep eth0 /proc/net/dev'},
+                                    'delaySeconds': 0, 'intervalSeconds': 5, 'timeoutSeconds': 4}]
+                """;
+        assertThat(cluster.task("client", checked, "curl -sS 10.77.0.2")).containsExactly("hello");
+        cluster.awaitHealthy("client");
         cluster.delete("web");
         cluster.delete("client");
 

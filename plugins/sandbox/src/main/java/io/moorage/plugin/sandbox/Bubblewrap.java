@@ -73,7 +73,8 @@ record Bubblewrap(List<Path> hidden, List<Path> writable) {
 
     /** Resolves links first, because bwrap cannot mount on a path with an absolute link. */
     private static List<String> bind(String option, Path path) throws IOException {
-        var real = path.toRealPath().toString();
-        return List.of(option, real, real);
+        var real = path.toRealPath();
+        // A bind alone would create the missing parent directories with mode 0700.
+        return List.of("--dir", real.resolve("..").normalize().toString(), option, real.toString(), real.toString());
     }
 }
