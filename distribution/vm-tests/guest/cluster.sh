@@ -6,6 +6,7 @@ MASTER=127.0.0.1:5050
 # Emulation is slow: create no start-up cache, and skip bytecode verification and the optimizing compiler.
 export MOOR_NO_CACHE=1 MOOR_JAVA_HOME=/opt/runtime
 export MOOR_JAVA_OPTS='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1'
+MOOR_JAVA_OPTS+=' -XX:SharedArchiveFile=/opt/classes.jsa'
 
 fail() {
   journalctl --output cat | grep -v '^\s*at \|BlockedThreadChecker' | tail -n 40
@@ -16,6 +17,7 @@ fail() {
 expect() { [[ $2 =~ ^($3)$ ]] || fail "$1 is '$2'; expected '$3'"; }
 
 await() {
+  printf '%(%T)T waiting for: %s\n' -1 "$*" >/dev/console
   local deadline=$((SECONDS + 900))
   until "$@"; do
     [ "$SECONDS" -lt "$deadline" ] || fail "timed out: $*"
@@ -48,8 +50,8 @@ start_task() {
   mkfifo -m 666 "$pipe"
   api /v2/apps --output /dev/null --data "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32,
     \"cmd\": \"exec sh -s $agent-$1 0<>$pipe\", \"constraints\": [[\"hostname\", \"CLUSTER\", \"$agent\"]]}"
-  await reports "/v2/apps/$agent-$1" '"tasksRunning":1'
   await pid_of "$1"
+  await reports "/v2/apps/$agent-$1" '"tasksRunning":1'
 }
 
 instruct() { echo "$2" >"/data/$agent-$1"; }
