@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -194,6 +195,30 @@ class FollowerCopyTest {
     private void assertNewest() {
         assertThat(follower.copy().orElseThrow().sequence())
                 .isEqualTo(leader.newest().turn().number());
+    }
+
+    @Test
+    void shouldLoadPagesWhenItStaysBehindWhileItsReadWaits() {
+        // given a follower that waits at the ring's end, and a turn that reached only the pages
+        var quiet = new FakeGrid(BOUNDS.entriesMax());
+        var turns = new Turns();
+        var writer = new TermWriter(quiet, 1, BOUNDS, 0, Optional.empty());
+        var copy = new FollowerCopy(quiet, broken::add);
+        writer.released(List.of(turns.put(1, 1, true)), false, List.of(0L));
+        copy.follow(1);
+        settle(quiet);
+        quiet.holdsAppends = true;
+        writer.released(List.of(turns.put(2, 2, true)), true, List.of(0L));
+        copy.behind();
+        settle(quiet);
+        assertThat(copy.loads()).isEqualTo(1);
+
+        // when
+        copy.behind();
+        settle(quiet);
+
+        // then
+        assertThat(copy.copy().orElseThrow().state()).isEqualTo(turns.state());
     }
 
     /** Its every state is compared with what the leader came to. */

@@ -37,7 +37,7 @@ final class SeveralMasters implements AutoCloseable {
     }
 
     /** Each with a free port two above it, for the registry. */
-    private static List<MasterAddress> freePlaces(int count) throws IOException {
+    static List<MasterAddress> freePlaces(int count) throws IOException {
         var free = new ArrayList<MasterAddress>();
         while (free.size() < count) {
             int port = RunningMaster.freePort();

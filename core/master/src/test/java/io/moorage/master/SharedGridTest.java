@@ -7,6 +7,7 @@ import com.hazelcast.core.Hazelcast;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.master.grid.GridTunnels;
+import io.moorage.master.http.HttpConfig;
 import io.moorage.master.http.StandbyReads;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
@@ -161,6 +162,56 @@ class SharedGridTest {
                 assertThatThrownBy(socket.getInputStream()::read).isInstanceOf(SocketException.class);
             }
         }
+    }
+
+    @Test
+    @Tag("full")
+    void shouldCopyTasksAndHistoryToAnAddedMasterAndDropARemovedOne(@TempDir Path data) throws Exception {
+        var addresses = SeveralMasters.freePlaces(2);
+        var framework = new TaskLauncher("finished", "running");
+        try (var first = RunningMaster.start(config(data, addresses.getFirst(), framework));
+                var agent = framework.runOn(first)) {
+            // given a single master with its own grid
+            agent.update(new TaskId("finished"), TaskState.TASK_FINISHED);
+            Eventually.so(
+                    "the task is history", () -> tasks(first, "completed_tasks").size() == 1);
+            awaitMembers(first, 1);
+            var joining = config(data, addresses.getLast(), framework).joining(List.of(addresses.getFirst()));
+            try (var second = new RunningMaster(Master.start(joining))) {
+                // when
+                changeMembers(first, "PUT", addresses.getLast());
+                awaitFollowing(second);
+                changeMembers(second, "DELETE", addresses.getFirst());
+
+                // then
+                awaitMembers(second, 1);
+                assertThat(tasks(second, "tasks")).containsExactly("running");
+                assertThat(tasks(second, "completed_tasks")).containsExactly("finished");
+            }
+        }
+    }
+
+    private static MasterConfig config(Path data, MasterAddress address, TaskLauncher framework) throws IOException {
+        return withGrid(RunningMaster.config(data.resolve("m" + address.port()), framework.plugins()))
+                .listeningOn(HttpConfig.on(address.host(), address.port()));
+    }
+
+    /** The API responds with 503 until the change is complete. */
+    private static void changeMembers(RunningMaster master, String method, MasterAddress member) {
+        var request = HttpRequest.newBuilder(master.uri("/moorage/v1/masters/" + member))
+                .method(method, BodyPublishers.noBody());
+        Eventually.so(method + " " + member, JOIN_MAX, () -> {
+            var response = master.send(request);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            return true;
+        });
+    }
+
+    private static void awaitMembers(RunningMaster master, int count) {
+        Eventually.so(
+                "the grid's size is " + count,
+                JOIN_MAX,
+                () -> master.json("/moorage/v1/grid").getInteger("members") == count);
     }
 
     private static HttpResponse<String> get(HttpClient client, String target, String token) throws Exception {

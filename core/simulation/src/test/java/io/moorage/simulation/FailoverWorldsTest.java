@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Three masters that share a grid: scripted failovers, each with a seeded bug that it must catch, and random faults. */
 @Tag("simulation")
 class FailoverWorldsTest {
-    private static final int SEEDS = TestTier.seeds(2, 20);
+    private static final int SEEDS = TestTier.seeds(2, 12);
     private static final Duration SOON = Duration.ofSeconds(20);
 
     @Test

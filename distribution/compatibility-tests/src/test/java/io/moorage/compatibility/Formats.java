@@ -10,6 +10,7 @@ import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.link.Frame;
+import io.moorage.master.history.HistoryPage;
 import io.moorage.master.http.EventFormat;
 import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.service.engine.ServiceFormats;
@@ -43,7 +44,10 @@ final class Formats {
     }
 
     static List<Format<?>> all() {
-        List<Format<?>> single = List.of(Format.cbor("journal", JournalRecord.class), EventFormat.get());
+        List<Format<?>> single = List.of(
+                Format.cbor("journal", JournalRecord.class),
+                EventFormat.get(),
+                Format.versioned("grid-history", HistoryPage.class, HistoryPage.CODEC));
         return Stream.of(
                         gated(),
                         pluginHost(),

@@ -54,6 +54,9 @@ public final class GridTunnels implements GridTransport {
     private static final int TICKET_BYTES = 36;
     private static final int TIMEOUT_MILLIS = 3_000;
 
+    /** A starting member binds its port long before it accepts connections. */
+    private static final int INCOMING_TICKET_MILLIS = 60_000;
+
     private final Vertx vertx;
     private final Context context;
     private final Peers peers;
@@ -194,7 +197,7 @@ public final class GridTunnels implements GridTransport {
         connected.onSuccess(member -> {
             var ticket = UUID.randomUUID().toString();
             incoming.add(ticket);
-            vertx.setTimer(TIMEOUT_MILLIS, timer -> incoming.remove(ticket));
+            vertx.setTimer(INCOMING_TICKET_MILLIS, timer -> incoming.remove(ticket));
             member.pause().write(ticket);
             request.response().putHeader("connection", "Upgrade").putHeader("upgrade", PROTOCOL);
             request.toNetSocket()
