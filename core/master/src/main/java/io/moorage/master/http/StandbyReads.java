@@ -69,7 +69,9 @@ public final class StandbyReads {
     /** Completes with whether the copy reached the leader's position in time. Never fails. */
     public Future<Boolean> check(Consumer<LeaderPosition> onPosition) {
         long requested = System.nanoTime();
-        return requestPosition()
+        // The client throws once the master is shutting down; compose turns that into a failure.
+        return Future.succeededFuture()
+                .compose(ignored -> requestPosition())
                 .onSuccess(onPosition::accept)
                 .compose(position ->
                         Waits.until(vertx, CATCH_UP_MAX, () -> loop.standby().confirm(position, requested)))
