@@ -1,6 +1,7 @@
 package io.moorage.link;
 
 import io.moorage.api.ExecutorKey;
+import io.moorage.api.Resources;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class RegistrationCheck {
     private static Optional<String> overbooked(ToMaster.Register register) {
         var left = register.info().resources().flattened();
         for (var task : register.tasks()) {
-            var held = task.task().resources().exclusive().flattened();
+            var held = builtIn(task.task().resources().exclusive());
             if (task.state().terminal()) {
                 continue;
             }
@@ -80,7 +81,7 @@ public final class RegistrationCheck {
             Objects.requireNonNull(executor.frameworkId());
             Objects.requireNonNull(executor.role());
             var id = executor.info().executorId().value();
-            var held = executor.info().resources().flattened();
+            var held = builtIn(executor.info().resources());
             if (!seen.add(executor.key()) || !left.contains(held)) {
                 return Optional.of(
                         "Cannot register the agent: executor '%s' is listed twice or needs more than the %s that are left."
@@ -89,6 +90,13 @@ public final class RegistrationCheck {
             left = left.minus(held);
         }
         return Optional.empty();
+    }
+
+    /** Tasks keep a plugin's resource after the plugin is removed, fails or detects less, so those may exceed the total. */
+    private static Resources builtIn(Resources held) {
+        return Resources.of(held.flattened().stream()
+                .filter(resource -> Resources.BUILT_IN.contains(resource.name()))
+                .toList());
     }
 
     /** Throws NullPointerException if a field is missing. */

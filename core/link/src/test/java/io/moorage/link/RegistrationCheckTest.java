@@ -13,6 +13,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,11 @@ class RegistrationCheckTest {
 
     /** Of an agent with two cpus, where a task that an operation has reserved so much for runs on. */
     private static Optional<String> problem(double reservedCpus) {
-        var held = Resources.of(reservedCpus, 64, 0).reserve(Reservation.dynamic(new Role("web"), Optional.empty()));
+        return problem(
+                Resources.of(reservedCpus, 64, 0).reserve(Reservation.dynamic(new Role("web"), Optional.empty())));
+    }
+
+    private static Optional<String> problem(Resources held) {
         var task = TaskInfo.process(new TaskId("t"), "t", AGENT, held, CommandInfo.shell("true", Map.of()));
         return RegistrationCheck.problem(new ToMaster.Register(
                 Optional.of(AGENT),
@@ -56,6 +61,12 @@ class RegistrationCheckTest {
     @Test
     void shouldTakeAnAgentBackWhoseTasksHoldWhatWasReserved() {
         assertThat(problem(1.5)).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptTasksThatHoldTheResourceOfARemovedPlugin() {
+        assertThat(problem(Resources.of(1, 64, 0).with("licenses", Value.Scalar.of(1))))
+                .isEmpty();
     }
 
     @Test
