@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The zips in one directory. A new or changed file is read once two scans have found it unchanged. Not thread-safe. */
 public final class PluginFolder {
@@ -23,6 +24,7 @@ public final class PluginFolder {
 
     private final Path folder;
     private final LinkOption[] links;
+    private final Level unreadableLevel;
     private SortedMap<Path, Seen> seen = new TreeMap<>();
 
     /** A file as of the last scan; it has no result until it is stable. */
@@ -39,8 +41,18 @@ public final class PluginFolder {
     private record Unreadable(String reason) implements Result {}
 
     public PluginFolder(Path folder, LinkOption... links) {
+        this(folder, Level.WARN, links);
+    }
+
+    private PluginFolder(Path folder, Level unreadableLevel, LinkOption... links) {
         this.folder = folder;
+        this.unreadableLevel = unreadableLevel;
         this.links = links.clone();
+    }
+
+    /** Returns a folder that logs no warning for an unreadable zip. */
+    public static PluginFolder quiet(Path folder) {
+        return new PluginFolder(folder, Level.DEBUG);
     }
 
     public Path path() {
@@ -93,12 +105,12 @@ public final class PluginFolder {
         }
     }
 
-    private static Result read(Path file) {
+    private Result read(Path file) {
         try {
             return new Valid(PluginZip.read(file));
         } catch (IOException | PluginRefusedException e) {
             var reason = "Cannot load plugin '%s': %s".formatted(file, e instanceof IOException ? e : e.getMessage());
-            LOG.warn("{}", reason);
+            LOG.atLevel(unreadableLevel).log("{}", reason);
             return new Unreadable(reason);
         }
     }

@@ -9,6 +9,7 @@ import io.moorage.agent.engine.Durability;
 import io.moorage.agent.engine.JournalRecord;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
@@ -110,6 +111,12 @@ public final class SimAgent implements SimLink.End {
     public void advertise(List<RuntimeStatus> runtimes) {
         info = info.withRuntimes(runtimes);
         handle(new AgentInput.RuntimesChanged(runtimes));
+    }
+
+    /** Reports the state of the agent's plugins. */
+    void report(List<AgentPluginStatus> plugins) {
+        info = info.withPlugins(plugins);
+        handle(new AgentInput.PluginsChanged(plugins));
     }
 
     /** Does what SIGUSR1 does. */

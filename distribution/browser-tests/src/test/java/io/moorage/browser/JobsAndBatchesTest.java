@@ -174,6 +174,27 @@ class JobsAndBatchesTest extends PageTest {
     @Test
     @Tag("full")
     @Tag("scenarios")
+    void shouldFollowAnAgentsPlugins() throws Exception {
+        // given
+        page.navigate(up.url() + "/#/plugins");
+
+        // when
+        var zip = Files.writeString(up.agentPlugins().resolve("cracked.zip"), "This is no zip.");
+
+        // then
+        assertThat(row("cracked")).containsText("failed");
+        assertThat(row("cracked").getByTestId("reason")).containsText("not a readable zip");
+
+        // when
+        Files.delete(zip);
+
+        // then
+        assertThat(row("cracked")).hasCount(0);
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldShowWhyAPluginDoesNotRun() throws Exception {
         // given
         page.navigate(up.url() + "/#/plugins");

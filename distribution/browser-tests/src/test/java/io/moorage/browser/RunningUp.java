@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.host.UpFiles;
 import io.moorage.master.identity.Tokens;
 import io.moorage.trust.ClusterSecret;
 import java.io.File;
@@ -103,6 +104,11 @@ final class RunningUp implements AutoCloseable {
     /** The operator's zips. */
     Path plugins() {
         return data.resolve("master/plugins");
+    }
+
+    /** The plugin directory of the first agent. */
+    Path agentPlugins() {
+        return new UpFiles(data).agentDirectories().getFirst().resolve("agent-plugins");
     }
 
     void killHard() throws InterruptedException {

@@ -5,6 +5,7 @@ import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.DiskRelief;
 import io.moorage.api.AgentId;
+import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.Answer;
@@ -199,11 +200,23 @@ public final class Up implements AutoCloseable {
                 if (awaited() == 0) {
                     return false;
                 }
-                if (System.nanoTime() > until) {
+                if (System.nanoTime() > until || configuredPluginFailed()) {
                     throw slow;
                 }
             }
         }
+    }
+
+    /** A bundled plugin that rejects its settings keeps the master from ever becoming ready. */
+    private boolean configuredPluginFailed() {
+        var configured = flags.master().pluginSettings().keySet().stream()
+                .map(PluginId::value)
+                .toList();
+        return !configured.isEmpty()
+                && Json.elements(client().get("/moorage/v1/plugins").json().path("plugins")).stream()
+                        .filter(plugin -> plugin.path("bundled").asBoolean()
+                                && configured.contains(plugin.path("id").asText()))
+                        .anyMatch(plugin -> plugin.path("state").asText().equals("FAILED"));
     }
 
     /** The master is ready with one; what was recovered is known when all have told what they run. */

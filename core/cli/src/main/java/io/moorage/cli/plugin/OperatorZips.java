@@ -74,7 +74,7 @@ public record OperatorZips(Path folder) {
 
     /** Returns whether a master in this data directory has an installed zip of the plugin. */
     static boolean hasPlugin(Path data, String id) {
-        var zips = new PluginFolder(masterData(data).resolve("plugins"));
+        var zips = PluginFolder.quiet(masterData(data).resolve("plugins"));
         zips.look(false);
         return zips.zips().stream().anyMatch(zip -> zip.id().value().equals(id));
     }

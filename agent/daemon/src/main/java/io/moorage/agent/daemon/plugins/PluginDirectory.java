@@ -46,7 +46,7 @@ public final class PluginDirectory {
 
     PluginDirectory(Path agentData) {
         directory = of(agentData);
-        zips = new PluginFolder(directory);
+        zips = PluginFolder.quiet(directory);
     }
 
     /** Returns the plugin directory of an agent. It differs from a master's, because both may use one data directory. */
