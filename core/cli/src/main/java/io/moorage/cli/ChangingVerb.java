@@ -9,13 +9,15 @@ import io.moorage.cli.service.Following;
 import io.moorage.cli.service.Lookup;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.WorkloadFollower;
+import io.moorage.cli.workload.WorkloadReport;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Changes an app, and follows it until it is as it is wanted. */
 abstract class ChangingVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "ID", description = "app ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "workload ID")
     private String id = "";
 
     @Option(names = "--detach", description = "do not wait for the deployment to finish")
@@ -40,11 +42,22 @@ abstract class ChangingVerb extends AskingVerb {
 
     abstract String done(App before);
 
+    /** Changes a workload through the workload API. Returns false if the command applies only to apps. */
+    boolean changeWorkload(WorkloadReport workload, boolean force) {
+        return false;
+    }
+
     @Override
     ExitCode run() throws InterruptedException {
         MasterClient master = master();
         var services = new Services(master);
-        App before = new Lookup(services).app(id, verb());
+        var target = new Lookup(services).find(id);
+        if (target instanceof Lookup.Target.AWorkload(var workload) && changeWorkload(workload, force)) {
+            var follower = new WorkloadFollower(workload.kind(), Duration.ofSeconds(timeoutSeconds), this::say);
+            answer((detach ? workload.kind().get(workload.id()) : follower.await(workload.id())).json());
+            return ExitCode.OK;
+        }
+        App before = Lookup.app(target, id, verb());
         try (var following = Following.of(master, before.id(), this::say)) {
             Answer answer = change(services, before, force);
             answer.orFail(

@@ -26,7 +26,7 @@ final class DescribeVerb extends AskingVerb {
     private static final int EXITS_SHOWN_MAX = 5;
     private static final int LOG_LINES_SHOWN_MAX = 10;
 
-    @Parameters(paramLabel = "ID", description = "ID of an app, cron job, batch job or task")
+    @Parameters(paramLabel = "ID", description = "ID of a workload or task, or KIND:ID")
     private String id = "";
 
     DescribeVerb(Surroundings surroundings) {
@@ -51,6 +51,10 @@ final class DescribeVerb extends AskingVerb {
                 found.job().lines().forEach(this::say);
                 var definition = found.job().json().path("definition");
                 say("Resources per task: " + TaskResources.of(definition).summary());
+            }
+            case Lookup.Target.AWorkload(var workload) -> {
+                answer(workload.json());
+                say((Object) workload.details());
             }
             case Lookup.Target.AnotherTask found -> task(master, found.task());
         }

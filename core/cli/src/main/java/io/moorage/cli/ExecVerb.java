@@ -119,6 +119,7 @@ final class ExecVerb extends AskingVerb {
                                 .newestRun()
                                 .orElseThrow(() -> noTask("The job has not run yet."))
                                 .taskId());
+            case Lookup.Target.AWorkload found -> throw noTask("Specify one of the workload's tasks.");
             case Lookup.Target.ABatch found -> throw noTask("It is a batch job; specify one of its tasks.");
         };
     }

@@ -14,6 +14,8 @@ import io.moorage.cli.service.Cluster;
 import io.moorage.cli.service.Lookup;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.KindClient;
+import io.moorage.cli.workload.WorkloadReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +34,7 @@ final class ExplainVerb extends AskingVerb {
 
     @Parameters(
             paramLabel = "ID",
-            description = "an app or one of its tasks, a cron job, a batch job, a framework ID or name, or a role")
+            description = "a workload (ID or KIND:ID), a task of an app, a framework ID or name, or a role")
     private String id = "";
 
     @Option(names = "--agent", paramLabel = "AGENT", description = "only show the result for this agent ID")
@@ -51,11 +53,24 @@ final class ExplainVerb extends AskingVerb {
     @Override
     ExitCode run() {
         var offering = new Offering(master());
+        var workloads =
+                KindClient.search(offering.master(), id, failed -> warn(failed.what() + " " + failed.why())).stream()
+                        .filter(found -> kind.isEmpty()
+                                || meant(found.kind().plugin())
+                                || meant(found.kind().name()))
+                        .toList();
         List<WaitingWork> works =
                 Stream.of(FRAMEWORK, ROLE).anyMatch(this::meant) ? List.of() : offering.work(id, kind);
         List<String> frameworks = kind.isEmpty() || meant(FRAMEWORK) ? offering.frameworks(id) : List.of();
         Optional<OfferExplanation> role = kind.isEmpty() || meant(ROLE) ? offering.role(id, agent) : Optional.empty();
-        requireOne(works, frameworks, role);
+        // A plugin's framework often has the same name as its first workload.
+        if (workloads.size() == 1
+                && works.stream()
+                        .allMatch(work ->
+                                work.plugin().equals(workloads.getFirst().kind().plugin()))) {
+            return workload(offering, workloads.getFirst());
+        }
+        requireOne(workloads, works, frameworks, role);
         if (!works.isEmpty() && !works.getFirst().plugin().equals(SERVICE)) {
             return work(offering, works.getFirst());
         }
@@ -79,8 +94,13 @@ final class ExplainVerb extends AskingVerb {
         return kind.equals(Optional.of(what));
     }
 
-    private void requireOne(List<WaitingWork> works, List<String> frameworks, Optional<OfferExplanation> role) {
+    private void requireOne(
+            List<WorkloadReport> workloads,
+            List<WaitingWork> works,
+            List<String> frameworks,
+            Optional<OfferExplanation> role) {
         var meant = new ArrayList<String>();
+        workloads.forEach(workload -> meant.add(workload.reference()));
         works.forEach(work -> meant.add("%s (plugin %s)".formatted(id, work.plugin())));
         frameworks.forEach(framework -> meant.add("framework " + framework));
         role.ifPresent(explained -> meant.add("role " + id));
@@ -96,13 +116,32 @@ final class ExplainVerb extends AskingVerb {
         var json = Json.object().put("id", id);
         json.set("work", work.json());
         say("%s (plugin %s): %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
+        placement(offering, work, json);
+        answer(json);
+        return ExitCode.OK;
+    }
+
+    private ExitCode workload(Offering offering, WorkloadReport workload) {
+        say(workload.reference() + ": " + workload.progress());
+        for (var report : workload.list("waiting")) {
+            if (report instanceof ObjectNode json) {
+                var work = new WaitingWork(
+                        workload.kind().plugin(),
+                        json.put("frameworkId", workload.kind().frameworkId()));
+                say("%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task")));
+                placement(offering, work, json);
+            }
+        }
+        answer(workload.json());
+        return ExitCode.OK;
+    }
+
+    private void placement(Offering offering, WaitingWork work, ObjectNode json) {
         work.sentences().forEach(sentence -> say("  " + sentence));
         work.deciders().forEach(line -> say("  " + line));
         if (work.waiting() > 0) {
             offers(offering, work, json);
         }
-        answer(json);
-        return ExitCode.OK;
     }
 
     private ExitCode app(Offering offering, List<WaitingWork> works) {

@@ -58,6 +58,11 @@ final class KillVerb extends AskingVerb {
                 say("Stopping the tasks of job %s; its schedule stays active. To suspend it: moor jobs %s --suspend"
                         .formatted(name, name));
             }
+            case Lookup.Target.AWorkload found ->
+                throw FailedException.refused(
+                        "Cannot kill '%s'.".formatted(id),
+                        "Its plugin manages its tasks.",
+                        "Use 'moor scale' or 'moor rm'.");
             case Lookup.Target.ABatch found ->
                 throw FailedException.refused(
                         "Cannot kill '%s'.".formatted(id),

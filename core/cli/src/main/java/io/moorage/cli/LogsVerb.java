@@ -12,6 +12,7 @@ import io.moorage.cli.service.Lookup;
 import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
+import io.moorage.cli.workload.WorkloadReport;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,7 +31,7 @@ final class LogsVerb extends AskingVerb {
     /** Each that is followed has a connection and a thread of its own. */
     private static final int TASKS_MAX = 50;
 
-    @Parameters(paramLabel = "ID", description = "ID of an app, cron job, batch job or task")
+    @Parameters(paramLabel = "ID", description = "ID of a workload or task, or KIND:ID")
     private String id = "";
 
     @Option(
@@ -89,12 +90,33 @@ final class LogsVerb extends AskingVerb {
             case Lookup.Target.AnApp found -> sandboxesOf(services, found.app());
             case Lookup.Target.AJob found -> List.of(newest(services, found.job()));
             case Lookup.Target.ABatch found -> sandboxesOf(services, found.job());
+            case Lookup.Target.AWorkload found -> sandboxesOf(found.workload());
             case Lookup.Target.AnotherTask found -> {
                 PlacedTask task = found.task();
                 yield List.of(
                         new Sandbox(services.master(), task.frameworkId(), task.id(), Optional.of(task.agentId())));
             }
         };
+    }
+
+    private static List<Sandbox> sandboxesOf(WorkloadReport workload) {
+        var tasks = workload.list("tasks");
+        if (tasks.isEmpty() || tasks.size() > TASKS_MAX) {
+            throw FailedException.refused(
+                    "Cannot show the logs of '%s'.".formatted(workload.reference()),
+                    tasks.isEmpty()
+                            ? "It has no tasks."
+                            : "It has more than %d tasks; specify one of them.".formatted(TASKS_MAX),
+                    "Inspect it with 'moor describe %s'.".formatted(workload.reference()));
+        }
+        var kind = workload.kind();
+        return tasks.stream()
+                .map(task -> new Sandbox(
+                        kind.master(),
+                        kind.frameworkId(),
+                        task.path("id").asText(),
+                        Optional.of(task.path("agentId").asText())))
+                .toList();
     }
 
     private static Sandbox newest(Services services, io.moorage.cli.cron.Job job) {

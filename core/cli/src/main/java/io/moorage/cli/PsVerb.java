@@ -1,9 +1,12 @@
 package io.moorage.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.batch.Job;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.PlacedTask;
@@ -11,17 +14,24 @@ import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.KindClient;
+import io.moorage.cli.workload.WorkloadReport;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "ps", description = "List apps and batch jobs.")
+@Command(name = "ps", description = "List apps, batch jobs and the workloads of plugins.")
 final class PsVerb extends AskingVerb {
     @Option(
             names = {"-t", "--tasks"},
             description = "list the tasks of all frameworks")
     private boolean tasks;
+
+    @Option(names = "--kind", paramLabel = "KIND", description = "list only the workloads of this kind")
+    private Optional<String> kind = Optional.empty();
 
     PsVerb(Surroundings surroundings) {
         super(surroundings);
@@ -29,7 +39,19 @@ final class PsVerb extends AskingVerb {
 
     @Override
     ExitCode run() {
+        if (kind.isPresent() && tasks) {
+            throw FailedException.usage(
+                    "Cannot combine --kind and --tasks.",
+                    "Tasks have no kind.",
+                    "List the tasks of a workload with 'moor describe ID'.");
+        }
         var master = master();
+        if (kind.isPresent()) {
+            var workloads = KindClient.named(master, kind.get()).list();
+            answer(withWorkloads(Json.object(), workloads));
+            say(workloads.isEmpty() ? "No workloads of this kind exist.\n" : WorkloadReport.table(workloads));
+            return ExitCode.OK;
+        }
         var services = new Services(master);
         return tasks ? tasks(services) : all(services, new Batches(master).jobs());
     }
@@ -41,8 +63,9 @@ final class PsVerb extends AskingVerb {
         apps.forEach(app -> appsJson.add(app.json()));
         var jobsJson = json.putArray("jobs");
         jobs.forEach(job -> jobsJson.add(job.json()));
-        answer(json);
-        if (apps.isEmpty() && jobs.isEmpty()) {
+        var others = otherKinds(services.master());
+        answer(withWorkloads(json, others));
+        if (apps.isEmpty() && jobs.isEmpty() && others.isEmpty()) {
             say("Nothing is running. Start a service or batch job with 'moor run FILE'.");
         }
         if (!apps.isEmpty()) {
@@ -51,7 +74,28 @@ final class PsVerb extends AskingVerb {
         if (!jobs.isEmpty()) {
             say((Object) ((apps.isEmpty() ? "" : "\n") + BatchVerb.table(jobs)));
         }
+        if (!others.isEmpty()) {
+            say((Object) ((apps.isEmpty() && jobs.isEmpty() ? "" : "\n") + WorkloadReport.table(others)));
+        }
         return ExitCode.OK;
+    }
+
+    private List<WorkloadReport> otherKinds(MasterClient master) {
+        var workloads = new ArrayList<WorkloadReport>();
+        for (var client : KindClient.all(master)) {
+            try {
+                workloads.addAll(client.hasOwnOutput() ? List.of() : client.list());
+            } catch (FailedException failed) {
+                warn(failed.what() + " " + failed.why());
+            }
+        }
+        return workloads;
+    }
+
+    private static ObjectNode withWorkloads(ObjectNode json, List<WorkloadReport> workloads) {
+        json.putArray("workloads")
+                .addAll(workloads.stream().map(WorkloadReport::json).toList());
+        return json;
     }
 
     private Table apps(List<App> list) {

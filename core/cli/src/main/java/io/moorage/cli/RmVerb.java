@@ -7,13 +7,18 @@ import io.moorage.cli.service.App;
 import io.moorage.cli.service.Lookup;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.KindClient;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Remove an app and stop its tasks.")
+@Command(name = "rm", description = "Remove a workload and stop its tasks.")
 final class RmVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "app ID")
+    @Parameters(paramLabel = "ID", description = "workload ID, or KIND:ID")
     private String id = "";
+
+    @Option(names = "--purge", description = "also delete the data that the workload's kind would keep")
+    private boolean purge;
 
     RmVerb(Surroundings surroundings) {
         super(surroundings);
@@ -22,7 +27,22 @@ final class RmVerb extends AskingVerb {
     @Override
     ExitCode run() {
         var services = new Services(master());
-        App app = new Lookup(services).app(id, "rm");
+        var target = new Lookup(services).find(id);
+        return switch (target) {
+            case Lookup.Target.AWorkload(var workload) -> remove(workload.kind(), workload.id());
+            case Lookup.Target.AJob(var job) -> remove(KindClient.named(services.master(), "cron"), job.name());
+            case Lookup.Target.ABatch(var job) -> remove(KindClient.named(services.master(), "batch"), job.id());
+            default -> remove(services, Lookup.app(target, id, "rm"));
+        };
+    }
+
+    private ExitCode remove(KindClient kind, String workloadId) {
+        answer(kind.remove(workloadId, purge));
+        say("Removed %s.".formatted(kind.reference(workloadId)));
+        return ExitCode.OK;
+    }
+
+    private ExitCode remove(Services services, App app) {
         Answer answer = services.remove(app.id())
                 .orFail(
                         "Cannot remove '%s'.".formatted(app.id()),

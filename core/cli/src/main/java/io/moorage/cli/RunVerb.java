@@ -21,10 +21,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "run",
-        description = "Run the services or jobs defined in a file and follow their progress.",
+        description = "Run the services, jobs or other workloads defined in a file and follow their progress.",
         footer = {
             "",
-            "A definition with 'schedule' or 'parents' is a cron job, with 'tasks' or 'array' a batch job, "
+            "A definition with 'kind' goes to the plugin that serves that kind.",
+            "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks' or 'array' a batch job, "
                     + "otherwise a service.",
             "An existing service is updated; fields omitted from the file keep their values unless --replace is set."
         })
@@ -94,13 +95,14 @@ final class RunVerb extends AskingVerb {
         var master = master();
         var options = new Submission.Options(detach, force, replace, Duration.ofSeconds(timeoutSeconds));
         var byKind = definitions.stream()
-                .collect(
-                        Collectors.groupingBy(Definition::kind, Collectors.toMap(Definition::id, Function.identity())));
+                .collect(Collectors.groupingBy(
+                        Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
         var submissions = new ArrayList<Submission>();
         for (var definition : definitions) {
-            var siblings = byKind.getOrDefault(definition.kind(), Map.of());
+            var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
             submissions.add(
-                    switch (definition.kind()) {
+                    switch (definition.namesKind() ? Definition.Kind.OTHER : definition.kind()) {
+                        case OTHER -> new KindRun(this, master, definition, options, siblings.keySet());
                         case SERVICE -> new ServiceRun(this, master, definition, options);
                         case CRON -> new CronRun(this, new Jobs(master), definition, siblings);
                         case BATCH -> new BatchRun(this, master, definition, options, siblings.keySet());

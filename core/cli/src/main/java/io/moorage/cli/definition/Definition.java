@@ -5,17 +5,29 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.SourceMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
-/** One service, cron job or batch job from a file. */
+/** One workload definition from a file. */
 public record Definition(Kind kind, ObjectNode json, String file, SourceMap source) {
-    /** The framework that runs a definition. */
+    /** The formats whose fields the CLI knows. */
     public enum Kind {
         SERVICE,
         CRON,
-        BATCH;
+        BATCH,
+        OTHER;
+
+        public static Kind named(String name) {
+            return Stream.of(values())
+                    .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(name))
+                    .findFirst()
+                    .orElse(OTHER);
+        }
 
         static Kind of(JsonNode json) {
+            if (json.path("kind").isTextual()) {
+                return named(json.get("kind").asText());
+            }
             if (json.has("array") || (json.has("tasks") && !isExportedApp(json))) {
                 return BATCH;
             }
@@ -32,6 +44,15 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return json.has("schedule") || json.has("parents");
     }
 
+    public boolean namesKind() {
+        return json.path("kind").isTextual();
+    }
+
+    /** Returns the kind that the definition names, or else the kind that its fields imply. */
+    public String kindName() {
+        return namesKind() ? json.get("kind").asText() : kind.name().toLowerCase(Locale.ROOT);
+    }
+
     /** Returns the absolute app ID, the cron job's name or the batch job's ID. */
     public String id() {
         var id = json.path(idField()).asText("");
@@ -40,7 +61,7 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
 
     /** Returns the IDs of the jobs that must exist before this one. */
     public List<String> prerequisites() {
-        return kind == Kind.SERVICE
+        return kind == Kind.SERVICE || kind == Kind.OTHER
                 ? List.of()
                 : Json.elements(json.path(kind == Kind.CRON ? "parents" : "after")).stream()
                         .map(JsonNode::asText)

@@ -58,6 +58,13 @@ public final class DefinitionFile {
         } else if (!(node instanceof ObjectNode object)) {
             throw new InvalidTextException(
                     line, "expected a JSON or YAML definition, such as {\"id\": \"/web\", \"cmd\": \"...\"}");
+        } else if (node.path("kind").isTextual()) {
+            // The output of 'moor describe -o json' wraps the definition.
+            add(
+                    node.has("components") && node.has("state") && node.get("definition") instanceof ObjectNode wrapped
+                            ? wrapped.set("kind", node.get("kind"))
+                            : object,
+                    group);
         } else if (Stream.of("cmd", "args", "command", "container").anyMatch(node::has)) {
             add(object, group);
         } else if (node.path("app").isObject() && !node.has("id")) {
@@ -111,7 +118,8 @@ public final class DefinitionFile {
             throw new InvalidTextException(
                     definition.line(),
                     "a cron job needs 'schedule' or 'parents'; the schedule R1//P1D runs it once, now");
-        } else if (!json.path("parents").isEmpty()
+        } else if (kind == Definition.Kind.CRON
+                && !json.path("parents").isEmpty()
                 && !json.path("schedule").asText("").isEmpty()) {
             warn(source.line(json, "schedule"), "The 'schedule' is ignored because the job has 'parents'.");
         }

@@ -32,6 +32,11 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
                 .properties()
                 .removeIf(field -> isExtension(field.getKey())
                         || fields.path(field.getKey()).asText().equals("output"));
+        for (var key : List.of("kind", "id", "role")) {
+            if (definition.get(key) instanceof PlainScalar plain) {
+                definition.put(key, plain.asText());
+            }
+        }
         convert(kind, definition, fields, "");
     }
 

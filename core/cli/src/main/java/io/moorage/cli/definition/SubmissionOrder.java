@@ -7,14 +7,14 @@ import java.util.List;
 
 /** Orders a file's definitions so that each job follows its prerequisites. Rejects duplicates and cycles. */
 final class SubmissionOrder {
-    private record Key(Definition.Kind kind, String id) {}
+    private record Key(String kind, String id) {}
 
     private SubmissionOrder() {}
 
     static List<Definition> sort(List<Definition> definitions) {
         var remaining = new LinkedHashMap<Key, Definition>();
         for (var definition : definitions) {
-            var earlier = remaining.put(new Key(definition.kind(), definition.id()), definition);
+            var earlier = remaining.put(new Key(definition.kindName(), definition.id()), definition);
             if (earlier != null) {
                 throw new InvalidTextException(
                         definition.line(),
@@ -26,14 +26,15 @@ final class SubmissionOrder {
             // The master rejects a job that depends on itself.
             var ready = remaining.values().stream()
                     .filter(next -> next.prerequisites().stream()
-                            .allMatch(id -> id.equals(next.id()) || !remaining.containsKey(new Key(next.kind(), id))))
+                            .allMatch(
+                                    id -> id.equals(next.id()) || !remaining.containsKey(new Key(next.kindName(), id))))
                     .toList();
             if (ready.isEmpty()) {
                 var first = remaining.values().iterator().next();
                 throw new InvalidTextException(
                         first.line(), "the dependencies of '%s' form a cycle".formatted(first.id()));
             }
-            ready.forEach(next -> remaining.remove(new Key(next.kind(), next.id())));
+            ready.forEach(next -> remaining.remove(new Key(next.kindName(), next.id())));
             sorted.addAll(ready);
         }
         return sorted;

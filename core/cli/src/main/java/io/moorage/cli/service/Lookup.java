@@ -3,6 +3,8 @@ package io.moorage.cli.service;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.cron.Jobs;
+import io.moorage.cli.workload.KindClient;
+import io.moorage.cli.workload.WorkloadReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,9 @@ public final class Lookup {
 
         record ABatch(io.moorage.cli.batch.Job job) implements Target {}
 
+        /** A workload that was found through the workload API. */
+        record AWorkload(WorkloadReport workload) implements Target {}
+
         /** Of any framework; of that of services one that has ended. */
         record AnotherTask(PlacedTask task) implements Target {}
     }
@@ -42,9 +47,16 @@ public final class Lookup {
         var exact = new ArrayList<Target>();
         apps.stream().filter(app -> app.id().equals(absolute(id))).forEach(app -> exact.add(new Target.AnApp(app)));
         tasks.stream().filter(task -> task.id().equals(id)).forEach(task -> exact.add(new Target.ATask(task)));
+        var unavailable = new ArrayList<FailedException>();
+        KindClient.search(services.master(), id, unavailable::add)
+                .forEach(found -> exact.add(new Target.AWorkload(found)));
         others(id, !exact.isEmpty(), exact);
         if (!exact.isEmpty()) {
             return only(id, exact);
+        }
+        if (!unavailable.isEmpty()) {
+            // A partial match could select the wrong workload.
+            throw unavailable.getFirst();
         }
         var close = new ArrayList<Target>();
         apps.stream().filter(app -> app.id().endsWith(absolute(id))).forEach(app -> close.add(new Target.AnApp(app)));
@@ -94,6 +106,7 @@ public final class Lookup {
         return switch (find(id)) {
             case Target.AnApp found -> found.app().id();
             case Target.ATask found -> found.task().appId();
+            case Target.AWorkload other -> throw noApp(id, "explain", other);
             case Target.AJob other -> throw noApp(id, "explain", other);
             case Target.ABatch other -> throw noApp(id, "explain", other);
             case Target.AnotherTask other -> throw noApp(id, "explain", other);
@@ -101,8 +114,8 @@ public final class Lookup {
     }
 
     /** The same where only an app makes sense. */
-    public App app(String id, String verb) {
-        return switch (find(id)) {
+    public static App app(Target target, String id, String verb) {
+        return switch (target) {
             case Target.AnApp found -> found.app();
             case Target.ATask found ->
                 throw FailedException.refused(
@@ -112,6 +125,7 @@ public final class Lookup {
                         "Use 'moor %s %s' for the app, or 'moor kill %s' for this task."
                                 .formatted(
                                         verb, found.task().appId(), found.task().name()));
+            case Target.AWorkload other -> throw noApp(id, verb, other);
             case Target.AJob other -> throw noApp(id, verb, other);
             case Target.ABatch other -> throw noApp(id, verb, other);
             case Target.AnotherTask other -> throw noApp(id, verb, other);
@@ -139,7 +153,7 @@ public final class Lookup {
         throw FailedException.refused(
                 "'%s' is ambiguous: %d matches.".formatted(id, candidates.size()),
                 list + (more > 0 ? "\nand %d more".formatted(more) : ""),
-                "Use a longer, unique ID. Prefix an app ID with '/', or use 'moor jobs' or 'moor batch' to select a job.");
+                "Use a longer, unique ID, or KIND:ID. Prefix an app ID with '/', or use 'moor jobs' or 'moor batch' to select a job.");
     }
 
     private static String describe(Target target) {
@@ -147,6 +161,7 @@ public final class Lookup {
             case Target.AnApp found -> "app  " + found.app().id();
             case Target.ATask found ->
                 "task %s (on %s)".formatted(found.task().id(), found.task().host());
+            case Target.AWorkload found -> found.workload().reference();
             case Target.AJob found -> "job  " + found.job().name();
             case Target.ABatch found -> "batch job  " + found.job().id();
             case Target.AnotherTask found ->

@@ -115,6 +115,8 @@ public final class NativeRoutes {
         router.get(ROOT + "/version").handler(this::version);
         new HostedPlugins(vertx, parts.loop(), parts.plugins(), parts.visible().authority())
                 .mount(router, ROOT + "/plugins");
+        router.get(ROOT + "/workloads")
+                .handler(new WorkloadKindsRoute(parts.plugins(), parts.visible().authority())::handle);
         new RoleRoutes(vertx, parts.visible(), parts.tickets()).mount(router, ROOT);
         new TokenRoutes(vertx, parts.loop(), parts.issuer(), parts.visible(), parts.tickets())
                 .mount(router, ROOT + "/tokens");

@@ -509,6 +509,12 @@ final class HostedPlugin {
         remark = sentence;
     }
 
+    synchronized Optional<PluginListing> listing() {
+        return Optional.ofNullable(runners.present().description())
+                .filter(declared -> everOpened && !failed)
+                .map(declared -> new PluginListing(id, declared, subscribed));
+    }
+
     synchronized PluginStatus status() {
         var present = runners.present();
         var told = Optional.ofNullable(present.description());

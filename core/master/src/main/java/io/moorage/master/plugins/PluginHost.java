@@ -282,6 +282,12 @@ public final class PluginHost implements AutoCloseable {
         }
     }
 
+    public List<PluginListing> listings() {
+        return byId.values().stream()
+                .flatMap(plugin -> plugin.listing().stream())
+                .toList();
+    }
+
     public List<PluginStatus> list() {
         var list =
                 new ArrayList<>(byId.values().stream().map(HostedPlugin::status).toList());

@@ -151,7 +151,7 @@ public final class KindRoutes {
 
     private void requireValid() {
         if (!problems.all().isEmpty()) {
-            var json = JsonText.object().put("message", "The request is not valid.");
+            var json = JsonText.object().put("message", "The request is not valid");
             var details = json.putArray("details");
             problems.all()
                     .forEach(problem -> details.addObject()

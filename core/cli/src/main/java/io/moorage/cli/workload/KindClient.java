@@ -1,0 +1,139 @@
+package io.moorage.cli.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.definition.Definition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The routes of one workload kind. */
+public record KindClient(MasterClient master, String name, String plugin, String frameworkId) {
+    private static final String ROOT = SchedulerDescription.WORKLOADS_PATH;
+    private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
+
+    /** Returns the kinds that the caller may use. An older master has none. */
+    public static List<KindClient> all(MasterClient master) {
+        var answer = master.get(ROOT);
+        if (answer.notFound()) {
+            return List.of();
+        }
+        return Json.elements(answer.orFail("Cannot list the workload kinds.", REMEDY)
+                        .json()
+                        .path("kinds"))
+                .stream()
+                .map(kind -> new KindClient(
+                        master,
+                        kind.path("name").asText(),
+                        kind.path("plugin").asText(),
+                        kind.path("frameworkId").asText()))
+                .toList();
+    }
+
+    public static KindClient named(MasterClient master, String name) {
+        var all = all(master);
+        return all.stream()
+                .filter(kind -> kind.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> FailedException.refused(
+                        "Unknown kind '%s'.".formatted(name),
+                        "No plugin that you may use serves it. Available kinds: %s."
+                                .formatted(
+                                        all.isEmpty()
+                                                ? "none"
+                                                : all.stream()
+                                                        .map(KindClient::name)
+                                                        .collect(Collectors.joining(", "))),
+                        "Correct the kind, or install its plugin with 'moor plugin install'."));
+    }
+
+    /**
+     * Finds the workloads that {@code KIND:ID} or a plain ID refers to.
+     *
+     * @param unavailable receives the failure of each kind that cannot be searched
+     */
+    public static List<WorkloadReport> search(MasterClient master, String text, Consumer<FailedException> unavailable) {
+        var found = new ArrayList<WorkloadReport>();
+        for (var kind : all(master)) {
+            var prefix = kind.reference("");
+            try {
+                if (text.startsWith(prefix)) {
+                    kind.find(text.substring(prefix.length())).ifPresent(found::add);
+                } else if (!kind.hasOwnOutput() && !text.startsWith("/")) {
+                    kind.find(text).ifPresent(found::add);
+                }
+            } catch (FailedException failed) {
+                unavailable.accept(failed);
+            }
+        }
+        return found;
+    }
+
+    /** Returns whether commands that name no kind print this kind in a format of its own. */
+    public boolean hasOwnOutput() {
+        return Definition.Kind.named(name) != Definition.Kind.OTHER;
+    }
+
+    public String reference(String id) {
+        return name + ":" + id;
+    }
+
+    public List<WorkloadReport> list() {
+        var answer = master.get(path("")).orFail("Cannot list the workloads of kind '%s'.".formatted(name), REMEDY);
+        return Json.elements(answer.json().path("workloads")).stream()
+                .map(json -> new WorkloadReport(this, json))
+                .toList();
+    }
+
+    public Optional<WorkloadReport> find(String id) {
+        if (path(id).equals(path(""))) {
+            return Optional.empty();
+        }
+        var answer = master.get(path(id));
+        return answer.notFound()
+                ? Optional.empty()
+                : Optional.of(new WorkloadReport(
+                        this,
+                        answer.orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY)
+                                .json()));
+    }
+
+    public WorkloadReport get(String id) {
+        return find(id).orElseThrow(() -> FailedException.refused(
+                "'%s' no longer exists.".formatted(reference(id)),
+                "The workload was removed.",
+                "List the workloads with 'moor ps'."));
+    }
+
+    public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
+        return master.post(
+                path("") + "?dryRun=%b&force=%b&replace=%b".formatted(dryRun, force, replace), Optional.of(definition));
+    }
+
+    public JsonNode scale(String id, Optional<String> component, int count, boolean force) {
+        var body = Json.object().put("count", count);
+        component.ifPresent(value -> body.put("component", value));
+        return changed(master.patch(path(id) + "?force=" + force, body), "scale", id);
+    }
+
+    public JsonNode remove(String id, boolean purge) {
+        return changed(master.delete(path(id) + "?purge=" + purge), "remove", id);
+    }
+
+    private JsonNode changed(Answer answer, String action, String id) {
+        return answer.orFail(
+                        "Cannot %s '%s'.".formatted(action, reference(id)),
+                        "Inspect it with 'moor describe %s'.".formatted(reference(id)))
+                .json();
+    }
+
+    private String path(String id) {
+        return MasterClient.path(ROOT, name, id);
+    }
+}
