@@ -12,6 +12,7 @@ import io.moorage.engine.Sorters;
 import io.moorage.engine.Sorters.Sorter;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.http.HttpConfig.Shown;
+import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.plugins.ChosenAllocator;
 import java.security.SecureRandom;
 import java.util.List;
@@ -48,6 +49,13 @@ final class MasterOptions {
             description =
                     "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary")
     private Set<String> trusted = Set.of();
+
+    @Option(
+            names = "--allow-http",
+            paramLabel = "PLUGIN=URL",
+            split = ",",
+            description = "let a plugin send HTTP requests to URLs with this prefix; may be repeated (default: none)")
+    private List<String> destinations = List.of();
 
     @Option(
             names = "--offer-timeout",
@@ -154,6 +162,7 @@ final class MasterOptions {
                             Shown.NOTHING,
                             tls.config(asking.secret().isPresent())),
                     trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
+                    destinations.stream().map(AllowedDestination::parse).toList(),
                     pluginSettings,
                     HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
                     HostVerb.seconds("--offer-timeout", offerTimeout),
@@ -172,7 +181,7 @@ final class MasterOptions {
                     false);
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "Invalid value for --http, --http-names, --trust, --allocator, --offers-max or "
+                    "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max or "
                             + "--min-allocatable-resources.",
                     String.valueOf(malformed.getMessage()),
                     "Fix the error above and retry.");

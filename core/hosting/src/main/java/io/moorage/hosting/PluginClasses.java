@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a plugin sees (rule R5): of the host the JDK's {@code java.*}, PF4J's marker types, our API and workload, and Jackson's
- * core, annotation and databind, always the host's own; all else from its zip or not at all.
+ * core, annotation and databind, always the host's own; all else from its zip, or else from the JDK's other standard
+ * packages, such as {@code javax.*}.
  */
 final class PluginClasses extends URLClassLoader {
     private static final Set<String> PF4J = Set.of("org.pf4j.Plugin", "org.pf4j.Extension", "org.pf4j.ExtensionPoint");
@@ -21,6 +23,10 @@ final class PluginClasses extends URLClassLoader {
         "com.fasterxml.jackson.annotation.",
         "com.fasterxml.jackson.databind.",
     };
+
+    /** A copy in the zip takes precedence, because libraries also use these names. */
+    private static final List<String> JDK_STANDARD =
+            List.of("javax.", "org.w3c.dom.", "org.xml.sax.", "org.ietf.jgss.");
 
     static {
         registerAsParallelCapable();
@@ -56,8 +62,12 @@ final class PluginClasses extends URLClassLoader {
         try {
             return findClass(name);
         } catch (ClassNotFoundException e) {
+            if (JDK_STANDARD.stream().anyMatch(name::startsWith)
+                    && getPlatformClassLoader().getResource(name.replace('.', '/') + ".class") != null) {
+                return getPlatformClassLoader().loadClass(name);
+            }
             throw new ClassNotFoundException(
-                    "Class '%s' is not in the zip of plugin '%s'. The host only provides java.*, PF4J's Plugin, Extension and ExtensionPoint, io.moorage.api, io.moorage.workload and Jackson's core, annotation and databind. Add the missing jar to the zip's lib directory."
+                    "Class '%s' is not in the zip of plugin '%s'. The host only provides java.*, the JDK's javax.*, PF4J's Plugin, Extension and ExtensionPoint, io.moorage.api, io.moorage.workload and Jackson's core, annotation and databind. Add the missing jar to the zip's lib directory."
                             .formatted(name, plugin),
                     e);
         }

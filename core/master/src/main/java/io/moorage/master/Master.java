@@ -261,6 +261,7 @@ public final class Master implements AutoCloseable {
                 config.plugins().bundled(),
                 config.plugins().settings(),
                 config.plugins().trusted(),
+                config.plugins().destinations(),
                 limits.callbackTimeout());
         plugins = new PluginHost(pluginConfig, loop, clock, responses, this::checkReady);
         hosts = new HostLinks(
@@ -535,6 +536,7 @@ public final class Master implements AutoCloseable {
                 }
                 case Effect.SetTimer e -> plugins.setTimer(e.pluginId(), e.incarnation(), e.name(), e.at());
                 case Effect.CancelTimer e -> plugins.cancelTimer(e.pluginId(), e.incarnation(), e.name());
+                case Effect.PluginIo e -> plugins.perform(e.pluginId(), e.incarnation(), e.call());
                 case Effect.SendResponse e -> responses.answered(e.requestId(), e.response());
                 case Effect.Confirm e -> tickets.confirmed(e.ticket());
                 case Effect.Refuse e -> tickets.refused(e.ticket(), e.code(), e.sentence());

@@ -14,6 +14,7 @@ import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.membership.ListenAddress;
 import io.moorage.master.operator.OperatorStreams;
+import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.ChosenAllocator;
 import io.moorage.master.plugins.PluginHostConfig;
@@ -71,7 +72,8 @@ public record MasterConfig(
             List<Path> bundled,
             Map<PluginId, SchedulerFactory> schedulers,
             Map<PluginId, Map<String, String>> settings,
-            Set<PluginId> trusted) {
+            Set<PluginId> trusted,
+            List<AllowedDestination> destinations) {
         public static final Plugins NONE = new Plugins(List.of(), Map.of(), Map.of(), Set.of());
 
         public Plugins {
@@ -79,6 +81,16 @@ public record MasterConfig(
             schedulers = Map.copyOf(schedulers);
             settings = Map.copyOf(settings);
             trusted = Set.copyOf(trusted);
+            destinations = List.copyOf(destinations);
+        }
+
+        /** Allows no outbound HTTP. */
+        public Plugins(
+                List<Path> bundled,
+                Map<PluginId, SchedulerFactory> schedulers,
+                Map<PluginId, Map<String, String>> settings,
+                Set<PluginId> trusted) {
+            this(bundled, schedulers, settings, trusted, List.of());
         }
     }
 

@@ -141,6 +141,7 @@ final class FakeHost implements AutoCloseable {
             switch (message) {
                 case ToHost.State page -> scheduler.keep(page);
                 case ToHost.Create create when answers -> reply(scheduler.create(create));
+                case ToHost.DeliverIo deliver -> reply(scheduler.deliverIo(deliver));
                 case ToHost.Deliver deliver when answers -> reply(scheduler.deliver(deliver));
                 case ToHost.Create create -> unanswered.add(create);
                 case ToHost.Deliver deliver -> unanswered.add(deliver);

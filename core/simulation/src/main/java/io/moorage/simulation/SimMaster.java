@@ -690,6 +690,10 @@ public final class SimMaster {
                 plugin(timer.pluginId())
                         .filter(plugin -> plugin.incarnation().equals(timer.incarnation()))
                         .ifPresent(plugin -> plugin.cancelTimer(timer.name()));
+            case Effect.PluginIo io ->
+                plugin(io.pluginId())
+                        .filter(plugin -> plugin.incarnation().equals(io.incarnation()))
+                        .ifPresent(plugin -> plugin.perform(io.call()));
             case Effect.SendResponse response ->
                 plugins.values().forEach(plugin -> plugin.answered(response.requestId(), response.response()));
             case Effect.Explain explain -> explanations.answered(allocators.reasoned(explain));

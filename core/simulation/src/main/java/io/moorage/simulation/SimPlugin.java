@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusUuid;
@@ -7,6 +8,9 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
@@ -69,6 +73,27 @@ public final class SimPlugin {
 
     void stop() {
         running = false;
+        if (lateBy.isEmpty() && factory instanceof SimIo io) {
+            io.reset();
+        }
+    }
+
+    void perform(IoCall call) {
+        if (call instanceof IoCall.OpenStream open) {
+            answered(open.requestId(), new Response(200, open.headers(), Blob.EMPTY));
+        }
+        if (running && factory instanceof SimIo io) {
+            io.perform(call, world.now(), event -> world.after(Duration.ofMillis(1), () -> handleIo(event)));
+            if (call instanceof IoCall.SendHttp send) {
+                world.after(send.timeout(), () -> io.expire(world.now()));
+            }
+        }
+    }
+
+    private void handleIo(IoEvent event) {
+        if (running) {
+            send(new IoDelivery(world.now(), world.bits(), event).deliverTo(scheduler));
+        }
     }
 
     /** Its process goes on with what had reached it, and what it answers reaches the master late, and twice. */

@@ -5,6 +5,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Kill;
 import io.moorage.api.scheduler.SchedulerCall.Reconcile;
@@ -27,9 +28,13 @@ public final class Turn {
     private final List<SchedulerCall> calls = new ArrayList<>();
 
     public Turn(Delivery delivery) {
+        this(delivery.now(), delivery.entropy());
+    }
+
+    public Turn(Instant time, long randomBits) {
         // Times are stored and shown in milliseconds; what is compared must be what is stored.
-        now = delivery.now().truncatedTo(ChronoUnit.MILLIS);
-        entropy = new Entropy(delivery.entropy());
+        now = time.truncatedTo(ChronoUnit.MILLIS);
+        entropy = new Entropy(randomBits);
     }
 
     /** Returns the time of the event, truncated to milliseconds. */
@@ -44,6 +49,11 @@ public final class Turn {
     /** Adds a call to the batch. Calls are applied together, in the order in which they were added. */
     public void call(SchedulerCall call) {
         calls.add(call);
+    }
+
+    /** Adds a call that streams a response, sends an HTTP request or publishes metrics. */
+    public void io(IoCall call) {
+        call(new SchedulerCall.Io(call));
     }
 
     public void kill(LaunchedTask task) {

@@ -7,6 +7,9 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.IoListener;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
@@ -30,7 +33,7 @@ import java.util.Set;
  * block.
  */
 @Experimental(since = "0.1")
-public abstract class TurnScheduler implements Scheduler {
+public abstract class TurnScheduler implements Scheduler, IoListener {
     /** The path prefix of explain requests forwarded by the master. The plugin ID and workload ID follow it. */
     public static final String EXPLAIN_PATH = "/moorage/v1/explain/work/";
 
@@ -65,12 +68,32 @@ public abstract class TurnScheduler implements Scheduler {
     public final Batch on(Delivery delivery) {
         var turn = new Turn(delivery);
         if (delivery.event() instanceof Requested requested) {
-            turn.call(new Respond(requested.requestId(), answered(turn, requested.request())));
+            respond(turn, requested);
         } else {
             on(turn, delivery.event());
         }
         settle(turn);
         return turn.toBatch();
+    }
+
+    @Override
+    public final Batch onIo(IoDelivery delivery) {
+        var turn = new Turn(delivery.now(), delivery.entropy());
+        onIoEvent(turn, delivery.event());
+        settle(turn);
+        return turn.toBatch();
+    }
+
+    /** Handles the result of a {@link Turn#io} call. By default, it is ignored. */
+    protected void onIoEvent(Turn turn, IoEvent event) {}
+
+    /**
+     * Lets the scheduler open a stream for a request, or respond in a later turn.
+     *
+     * @return whether the scheduler has taken the request, in which case {@link #answer} is not called
+     */
+    protected boolean takeRequest(Turn turn, Requested requested) {
+        return false;
     }
 
     /** Handles any event other than an HTTP request. Exceptions propagate to the host, which reports them. */
@@ -100,15 +123,18 @@ public abstract class TurnScheduler implements Scheduler {
                 .orElseGet(() -> Answer.message(404, "No workload with id '%s' exists.".formatted(id)));
     }
 
-    private Response answered(Turn turn, Request request) {
+    private void respond(Turn turn, Requested requested) {
+        var request = requested.request();
         try {
             if (request.path().startsWith(EXPLAIN_PATH)) {
-                return explain(turn, request.path().substring(EXPLAIN_PATH.length()));
+                turn.call(new Respond(
+                        requested.requestId(), explain(turn, request.path().substring(EXPLAIN_PATH.length()))));
+            } else if (!takeRequest(turn, requested)) {
+                turn.call(new Respond(requested.requestId(), answer(turn, request)));
             }
-            return answer(turn, request);
         } catch (RuntimeException e) {
             log.log(Level.ERROR, "Request %s failed.".formatted(request.path()), e);
-            return failure();
+            turn.call(new Respond(requested.requestId(), failure()));
         }
     }
 }

@@ -28,10 +28,12 @@ import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
-import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
@@ -40,8 +42,7 @@ import io.moorage.api.scheduler.SchedulerCall.Put;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
-import io.moorage.codec.CodecException;
-import io.moorage.codec.RecordCodec;
+import io.moorage.testkit.io.FakeIo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -58,6 +59,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A test host that simulates the master, agents and clock for a scheduler plugin and serializes every message. It
@@ -69,36 +71,30 @@ public final class SchedulerHost {
     public static final Response NO_ANSWER = new Response(0, Map.of(), Blob.EMPTY);
 
     private static final JsonMapper MAPPER = new JsonMapper();
-    private static final RecordCodec<Start> STARTS = RecordCodec.cbor(Start.class);
-    private static final RecordCodec<Delivery> DELIVERIES = RecordCodec.cbor(Delivery.class);
-    private static final RecordCodec<Batch> BATCHES = RecordCodec.cbor(Batch.class);
-    /** The bounds of one turn; see the host of plugins in the master. */
-    private static final int BATCH_CALLS_MAX = 10_000;
-
-    private static final int BATCH_PUT_BYTES_MAX = 3 * 1024 * 1024;
     private static final FrameworkId FRAMEWORK = new FrameworkId("test-F1");
 
     private final SchedulerFactory factory;
     private final Random random;
-    private final TreeMap<String, Blob> committed = new TreeMap<>();
+    private final CommittedState store = new CommittedState();
+    private final FakeIo io = new FakeIo();
+    private final Deque<IoEvent> ioEvents = new ArrayDeque<>();
     private final Map<AgentId, SimAgent> agents = new LinkedHashMap<>();
     private final Map<TaskId, SimTask> tasks = new LinkedHashMap<>();
     private final Map<TaskId, SimTask> live = new LinkedHashMap<>();
     private final HashSet<TaskId> usedIds = new HashSet<>();
     private final Map<OfferId, Offer> offers = new LinkedHashMap<>();
     private final Map<OfferId, SimAgent> inverseOffers = new LinkedHashMap<>();
-    private final Map<String, Instant> timers = new TreeMap<>();
+    private final SimClock clock = new SimClock();
     private final Map<StatusUuid, TaskStatus> unacknowledged = new LinkedHashMap<>();
     private final Deque<SchedulerEvent> mailbox = new ArrayDeque<>();
     private final Map<RequestId, Response> responses = new LinkedHashMap<>();
     private final List<SchedulerCall> calls = new ArrayList<>();
-    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private Scheduler scheduler;
+    private SerializedScheduler scheduler;
     private final WantedRoles roles = new WantedRoles();
     private boolean loseNextBatch;
     private boolean voidOffers;
     private long number;
-    private long putBytes;
+    private boolean applying;
     private Filters lastFilters = Filters.NONE;
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
@@ -168,7 +164,7 @@ public final class SchedulerHost {
         for (var agent : agents.values()) {
             if (agent.up
                     && agent.unavailability.isPresent()
-                    && !now.isBefore(agent.askAt)
+                    && !clock.now().isBefore(agent.askAt)
                     && !tasksOn(agent.id).isEmpty()) {
                 var offer =
                         new InverseOffer(new OfferId("i-" + number++), FRAMEWORK, agent.id, agent.unavailability.get());
@@ -188,7 +184,7 @@ public final class SchedulerHost {
             assertThat(inverseOffers)
                     .as("inverse offer %s is answered once", id)
                     .containsKey(id);
-            Objects.requireNonNull(inverseOffers.remove(id)).askAt = now.plus(filters.refuse());
+            Objects.requireNonNull(inverseOffers.remove(id)).askAt = clock.now().plus(filters.refuse());
         }
     }
 
@@ -271,7 +267,7 @@ public final class SchedulerHost {
                 reason,
                 exit.isPresent() ? "Command ended" : "",
                 Optional.of(task.info.agentId()),
-                now,
+                clock.now(),
                 Optional.of(new StatusUuid("u-" + number++)),
                 healthy,
                 exit);
@@ -297,7 +293,7 @@ public final class SchedulerHost {
                 Optional.of(reason),
                 "",
                 agentId,
-                now,
+                clock.now(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -336,7 +332,7 @@ public final class SchedulerHost {
 
     /** Schedules maintenance of the agent after the given delay. The agent is not taken down automatically. */
     public void maintainAgent(AgentId id, Duration after) {
-        plan(id, Optional.of(new Unavailability(now.plus(after), Optional.empty())));
+        plan(id, Optional.of(new Unavailability(clock.now().plus(after), Optional.empty())));
     }
 
     public void cancelMaintenance(AgentId id) {
@@ -375,21 +371,10 @@ public final class SchedulerHost {
     }
 
     public void advance(Duration duration) {
-        var end = now.plus(duration);
-        for (int fired = 0; ; fired++) {
-            assertThat(fired).as("timers must not fire in an endless loop").isLessThan(20_000);
-            var due = timers.entrySet().stream()
-                    .filter(timer -> !timer.getValue().isAfter(end))
-                    .min(Map.Entry.comparingByValue());
-            if (due.isEmpty()) {
-                break;
-            }
-            now = due.get().getValue().isAfter(now) ? due.get().getValue() : now;
-            timers.remove(due.get().getKey());
-            mailbox.add(new SchedulerEvent.TimerFired(due.get().getKey()));
+        clock.advance(duration, io, name -> {
+            mailbox.add(new SchedulerEvent.TimerFired(name));
             drain();
-        }
-        now = end;
+        });
     }
 
     /** Resends unacknowledged status updates. */
@@ -412,15 +397,18 @@ public final class SchedulerHost {
 
     /** Simulates a period without a leader, then restarts the scheduler. Tasks keep running. */
     public void outage(Duration duration) {
-        timers.clear();
-        now = now.plus(duration);
+        clock.cancelTimers();
+        io.reset();
+        advance(duration);
         restart();
     }
 
     /** Restarts the scheduler without reporting any agent's recovery outcome. */
     public void restartQuietly() {
         mailbox.clear();
-        timers.clear();
+        ioEvents.clear();
+        io.reset();
+        clock.cancelTimers();
         offers.clear();
         inverseOffers.clear();
         agents.values().forEach(agent -> agent.askAt = Instant.MIN);
@@ -496,26 +484,20 @@ public final class SchedulerHost {
         }
     }
 
-    private Scheduler create() {
+    private SerializedScheduler create() {
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
-        var start = new Start(incarnation, committed, now, random.nextLong(), Map.of("hostname", "localhost"));
-        return factory.create(asBytes(STARTS, start));
-    }
-
-    private static <R extends Record> R asBytes(RecordCodec<R> codec, R message) {
-        try {
-            return codec.decode(codec.encode(message));
-        } catch (CodecException e) {
-            throw new AssertionError("Cannot serialize and deserialize: " + message, e);
-        }
+        var start = new Start(
+                incarnation, store.entries(), clock.now(), random.nextLong(), Map.of("hostname", "localhost"));
+        return new SerializedScheduler(factory, start);
     }
 
     private void drain() {
-        while (!mailbox.isEmpty()) {
+        while (!mailbox.isEmpty() || !ioEvents.isEmpty()) {
             var event = mailbox.poll();
-            var delivery = asBytes(DELIVERIES, new Delivery(now, random.nextLong(), event));
-            var batch = asBytes(BATCHES, scheduler.on(delivery));
+            var batch = event == null
+                    ? scheduler.onIo(new IoDelivery(clock.now(), random.nextLong(), ioEvents.remove()))
+                    : scheduler.on(new Delivery(clock.now(), random.nextLong(), event));
             if (loseNextBatch) {
                 loseNextBatch = false;
                 restart();
@@ -525,23 +507,11 @@ public final class SchedulerHost {
         }
     }
 
-    private void apply(SchedulerEvent event, Batch batch) {
-        var put = new HashSet<String>();
-        for (var call : batch.calls()) {
-            if (call instanceof Put p) {
-                assertThat(p.key()).hasSizeLessThanOrEqualTo(Put.KEY_LENGTH_MAX);
-                assertThat(p.value().length()).isLessThanOrEqualTo(Put.VALUE_BYTES_MAX);
-                put.add(p.key());
-                committed.put(p.key(), p.value());
-            } else if (call instanceof SchedulerCall.Delete d) {
-                committed.remove(d.key());
-            }
-        }
-        long bytes = batch.calls().stream().mapToLong(SchedulerHost::bytes).sum();
-        putBytes += bytes;
-        assertThat(bytes).as("bytes put in one turn").isLessThanOrEqualTo(BATCH_PUT_BYTES_MAX);
-        assertThat(batch.calls()).as("calls in one turn").hasSizeLessThanOrEqualTo(BATCH_CALLS_MAX);
+    private void apply(@Nullable SchedulerEvent event, Batch batch) {
+        var put = store.commit(batch);
+        applying = true;
         batch.calls().forEach(call -> apply(call, put));
+        applying = false;
         calls.addAll(batch.calls());
         if (event instanceof SchedulerEvent.Offers) {
             assertThat(offers)
@@ -549,16 +519,6 @@ public final class SchedulerHost {
                     .isEmpty();
         }
         voidOffers = false;
-    }
-
-    /** As the host of plugins counts them. */
-    private static long bytes(SchedulerCall call) {
-        return switch (call) {
-            case Put put -> put.value().length() + 3L * put.key().length() + 256;
-            case SchedulerCall.Delete delete -> 3L * delete.key().length() + 256;
-            case SchedulerCall.Kill kill -> 256;
-            default -> 0;
-        };
     }
 
     private void apply(SchedulerCall call, Collection<String> put) {
@@ -581,12 +541,25 @@ public final class SchedulerHost {
                 Optional.ofNullable(tasks.get(kill.taskId())).ifPresent(t -> t.killWanted = true);
             case SchedulerCall.Acknowledge acknowledge -> unacknowledged.remove(acknowledge.uuid());
             case SchedulerCall.Reconcile reconcile -> reconcile.tasks().forEach(this::reconcile);
-            case SchedulerCall.SetTimer timer -> timers.put(timer.name(), timer.at());
-            case SchedulerCall.CancelTimer timer -> timers.remove(timer.name());
+            case SchedulerCall.SetTimer timer -> clock.setTimer(timer.name(), timer.at());
+            case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
+            case SchedulerCall.Io wrapped -> perform(wrapped.call());
             case Put durable -> {}
             case SchedulerCall.Delete durable -> {}
         }
+    }
+
+    private void perform(IoCall call) {
+        if (call instanceof IoCall.OpenStream open) {
+            responses.put(open.requestId(), new Response(200, open.headers(), Blob.EMPTY));
+        }
+        io.perform(call, clock.now(), event -> {
+            ioEvents.add(event);
+            if (!applying) {
+                drain();
+            }
+        });
     }
 
     private Resources take(List<OfferId> ids) {
@@ -674,16 +647,28 @@ public final class SchedulerHost {
     }
 
     public SortedMap<String, Blob> committed() {
-        return committed;
+        return store.entries();
     }
 
     /** Returns the total bytes charged for puts, deletes and kills in all batches so far. */
     public long putBytes() {
-        return putBytes;
+        return store.putBytes();
+    }
+
+    /** Returns the scheduler's streams, outbound requests and metrics. */
+    public FakeIo io() {
+        return io;
+    }
+
+    /** Returns and clears the responses that were sent in a later turn than their request. */
+    public List<Response> takeLateResponses() {
+        var late = List.copyOf(responses.values());
+        responses.clear();
+        return late;
     }
 
     public Instant now() {
-        return now;
+        return clock.now();
     }
 
     public boolean suppressed() {

@@ -175,6 +175,15 @@ public sealed interface SchedulerCall {
     @TypeName("Respond")
     record Respond(RequestId requestId, Response response) implements SchedulerCall {}
 
+    /** Wraps a call that the master performs outside the cluster state. */
+    @TypeName("Io")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record Io(IoCall call) implements SchedulerCall {
+        public Io {
+            Objects.requireNonNull(call);
+        }
+    }
+
     /** An action that an {@link Accept} performs on the offered resources. */
     sealed interface Operation {
         /** Returns the tasks that this operation launches. */

@@ -4,6 +4,7 @@ import io.moorage.api.PluginId;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.ChosenAllocator;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.Set;
 public record MasterFlags(
         HttpConfig http,
         Set<PluginId> trusted,
+        List<AllowedDestination> destinations,
         Map<PluginId, Map<String, String>> pluginSettings,
         Duration unreachableAgentAge,
         Duration offerTimeout,
@@ -70,6 +72,7 @@ public record MasterFlags(
         return new MasterFlags(
                 otherHttp,
                 trusted,
+                destinations,
                 pluginSettings,
                 unreachableAgentAge,
                 offerTimeout,

@@ -35,7 +35,8 @@ final class MasterPart {
                             BundledPlugins.directories(surroundings),
                             Map.of(),
                             flags.pluginSettings(),
-                            flags.trusted()));
+                            flags.trusted(),
+                            flags.destinations()));
             var master = Master.start(
                     flags.masters().isEmpty()
                             ? config

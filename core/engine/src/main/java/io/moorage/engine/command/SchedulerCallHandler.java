@@ -85,6 +85,8 @@ final class SchedulerCallHandler {
                 ofPlugin(caller, id -> draft().effect(new Effect.SetTimer(id, caller.incarnation(), c.name(), c.at())));
             case CancelTimer c ->
                 ofPlugin(caller, id -> draft().effect(new Effect.CancelTimer(id, caller.incarnation(), c.name())));
+            case SchedulerCall.Io c ->
+                ofPlugin(caller, id -> draft().effect(new Effect.PluginIo(id, caller.incarnation(), c.call())));
             case Respond c ->
                 ofPlugin(caller, id -> draft().effect(new Effect.SendResponse(c.requestId(), c.response())));
         };

@@ -7,6 +7,7 @@ import io.moorage.api.PluginId;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.allocation.PlanFault;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -41,6 +42,9 @@ public sealed interface Effect {
 
     /** Answers an HTTP request that a plugin was asked. */
     record SendResponse(RequestId requestId, Response response) implements Effect {}
+
+    /** Writes to a plugin's stream, sends its HTTP request or publishes its metrics. */
+    record PluginIo(PluginId pluginId, Incarnation incarnation, IoCall call) implements Effect {}
 
     /** The command of this ticket took effect. */
     record Confirm(Ticket ticket) implements Effect {}

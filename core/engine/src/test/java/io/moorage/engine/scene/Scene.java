@@ -302,6 +302,7 @@ public final class Scene {
             case Effect.BindAgentLink bind -> answers.add(bind);
             case Effect.SetTimer timer -> answers.add(timer);
             case Effect.CancelTimer timer -> answers.add(timer);
+            case Effect.PluginIo io -> answers.add(io);
             case Effect.SendResponse response -> answers.add(response);
             case Effect.Confirm confirm -> answers.add(confirm);
             case Effect.Refuse refuse -> answers.add(refuse);

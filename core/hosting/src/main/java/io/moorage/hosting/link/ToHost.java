@@ -1,8 +1,10 @@
 package io.moorage.hosting.link;
 
 import io.moorage.api.Blob;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.Start;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -37,4 +39,9 @@ public sealed interface ToHost {
     /** One event for the scheduler that was made last. */
     @TypeName("Deliver")
     record Deliver(long call, Delivery delivery) implements ToHost {}
+
+    /** The result of a call that the current scheduler made. */
+    @TypeName("DeliverIo")
+    @Compatible("Only sent to a host whose plugin has made an IoCall.")
+    record DeliverIo(long call, IoDelivery delivery) implements ToHost {}
 }

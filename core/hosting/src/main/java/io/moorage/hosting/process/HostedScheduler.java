@@ -2,7 +2,6 @@ package io.moorage.hosting.process;
 
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
-import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Does what the master's calls say with the scheduler of one link. Whatever the plugin throws becomes an answer. One thread's. */
@@ -55,21 +55,25 @@ public final class HostedScheduler {
     }
 
     public FromHost deliver(ToHost.Deliver deliver) {
+        return invoke(deliver.call(), target -> target.on(deliver.delivery()));
+    }
+
+    public FromHost deliverIo(ToHost.DeliverIo deliver) {
+        return invoke(deliver.call(), deliver.delivery()::deliverTo);
+    }
+
+    private FromHost invoke(long call, Function<Scheduler, Batch> callback) {
         var target = scheduler;
         if (target == null) {
-            return new FromHost.Failed(deliver.call(), "There is no scheduler for this event.");
+            return new FromHost.Failed(call, "There is no scheduler for this event.");
         }
         try {
-            return new FromHost.Returned(deliver.call(), on(target, deliver.delivery()));
+            return new FromHost.Returned(call, Objects.requireNonNull(callback.apply(target), "on() returned null"));
         } catch (Throwable e) {
-            return failed(deliver.call(), e);
+            return failed(call, e);
         } finally {
             Thread.interrupted(); // what the plugin did to its thread's interrupt is its own
         }
-    }
-
-    private static Batch on(Scheduler target, Delivery delivery) {
-        return Objects.requireNonNull(target.on(delivery), "on() returned null");
     }
 
     private static FromHost failed(long call, Throwable thrown) {

@@ -182,6 +182,7 @@ public final class PluginProcess implements AutoCloseable {
                 }
                 case ToHost.State page -> scheduler.keep(page);
                 case ToHost.Create create -> connection.send(scheduler.create(create));
+                case ToHost.DeliverIo deliver -> connection.send(scheduler.deliverIo(deliver));
                 case ToHost.Deliver deliver -> connection.send(scheduler.deliver(deliver));
             }
         }

@@ -42,7 +42,7 @@ final class MetricsText {
         metrics.gauge("moorage_state_bytes", "Stored state of all plugins.", plugins.stateBytes());
         metrics.gauge("moorage_state_limit_bytes", "State size at which growth is rejected.", plugins.stateBytesMax());
         metrics.process();
-        return metrics.text.toString();
+        return metrics.text + PluginMetricsText.render(plugins.listings());
     }
 
     private void loop(MasterLoop loop) {

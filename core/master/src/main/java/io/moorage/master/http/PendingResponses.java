@@ -1,9 +1,14 @@
 package io.moorage.master.http;
 
+import io.moorage.api.Blob;
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.RequestWatcher;
+import io.moorage.master.plugins.ResponseStream;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -13,9 +18,11 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +35,7 @@ public final class PendingResponses implements RequestWatcher {
     private final Duration answerTimeout;
     private final Duration commitTimeout;
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong streamBytes = new AtomicLong();
     private final Map<RequestId, Pending> pending = new ConcurrentHashMap<>();
 
     private static final class Pending {
@@ -121,12 +129,44 @@ public final class PendingResponses implements RequestWatcher {
         take(id, entry -> AuditLog.before(entry.routing, response.status(), () -> write(entry, response)));
     }
 
+    @Override
+    public Optional<ResponseStream> openStream(
+            PluginId plugin, IoCall.OpenStream call, boolean full, Consumer<IoEvent.CloseCause> closed) {
+        var entry = pending.get(call.requestId());
+        if (entry == null
+                || !entry.answerer.name().equals(plugin.value())
+                || !pending.remove(call.requestId(), entry)) {
+            return Optional.empty();
+        }
+        var stream = new PluginStream(entry.request, entry.context, streamBytes, closed);
+        var head = new Response(200, call.headers(), Blob.EMPTY);
+        entry.context.runOnContext(nothing -> {
+            vertx.cancelTimer(entry.timer);
+            if (full) {
+                stream.close(IoEvent.CloseCause.REJECTED);
+                Answers.later(entry.routing, "Plugin '%s' has too many open streams.".formatted(plugin.value()));
+            } else {
+                AuditLog.before(entry.routing, head.status(), () -> start(entry, head, stream));
+            }
+        });
+        return Optional.of(stream);
+    }
+
+    private static void start(Pending entry, Response head, PluginStream stream) {
+        if (setHead(entry, head)) {
+            stream.start();
+        } else {
+            stream.close(
+                    entry.request.response().ended() ? IoEvent.CloseCause.REJECTED : IoEvent.CloseCause.DISCONNECTED);
+        }
+    }
+
     /** This master does not lead any more. On the loop. */
     public void ended() {
         pending.keySet().forEach(id -> failed(id, 503, "This master is no longer the leader."));
     }
 
-    private void take(RequestId id, java.util.function.Consumer<Pending> action) {
+    private void take(RequestId id, Consumer<Pending> action) {
         var entry = pending.remove(id);
         if (entry == null) {
             return;
@@ -140,10 +180,11 @@ public final class PendingResponses implements RequestWatcher {
         });
     }
 
-    private static void write(Pending entry, Response response) {
+    /** Sets the status and headers. Returns false if no body may follow. */
+    private static boolean setHead(Pending entry, Response response) {
         var out = entry.request.response();
         if (out.closed() || out.ended()) {
-            return; // its asker left while the audit log was written
+            return false; // its asker left while the audit log was written
         }
         try {
             int status = response.status();
@@ -161,8 +202,16 @@ public final class PendingResponses implements RequestWatcher {
             out.headers().clear();
             Answers.message(
                     out, 500, "Plugin '%s' returned an invalid HTTP response.".formatted(entry.answerer.name()));
+            return false;
+        }
+        return true;
+    }
+
+    private static void write(Pending entry, Response response) {
+        if (!setHead(entry, response)) {
             return;
         }
+        var out = entry.request.response();
         boolean bodiless =
                 entry.request.method().equals(HttpMethod.HEAD) || response.status() == 204 || response.status() == 304;
         if (bodiless) {

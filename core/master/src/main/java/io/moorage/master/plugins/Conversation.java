@@ -33,11 +33,13 @@ final class Conversation {
     private final PluginTimers timers;
     private final RefusalPacing pacing = new RefusalPacing();
     private final HeldOffers held;
+    private final PluginIo io;
     private final Semaphore ahead = new Semaphore(BATCHES_AHEAD_MAX);
 
     Conversation(HostedPlugin plugin, PluginHost host) {
         this.plugin = plugin;
         this.host = host;
+        this.io = new PluginIo(plugin, host);
         this.requests = new OpenRequests(host.watcher());
         this.held = new HeldOffers(PluginHostConfig.offersUnanswered(host.callbackTimeout()));
         this.timers = new PluginTimers(host.timers(), host.clock(), IncarnationStage.NOBODY);
@@ -54,11 +56,17 @@ final class Conversation {
     /** Nothing that is open will be answered any more. */
     void breakOff(String sentence) {
         requests.failAll(503, sentence);
+        io.reset();
     }
 
     /** The same, and nobody waits for the answers. */
     void forgetRequests() {
         requests.clear();
+        io.reset();
+    }
+
+    PluginIo io() {
+        return io;
     }
 
     // ---- to the plugin

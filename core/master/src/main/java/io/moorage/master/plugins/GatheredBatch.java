@@ -77,6 +77,7 @@ final class GatheredBatch {
                 case SchedulerCall.MessageExecutor message -> 0;
                 case SchedulerCall.SetTimer setTimer -> 0;
                 case SchedulerCall.CancelTimer cancelTimer -> 0;
+                case SchedulerCall.Io io -> io.call().bytes();
                 case SchedulerCall.Respond respond -> 0;
             };
         }

@@ -262,12 +262,9 @@ final class HostedPlugin {
         return !closed && stage.runs(incarnation);
     }
 
-    void failed(Incarnation incarnation, SchedulerEvent event, String sentence) {
-        synchronized (this) {
-            errors++;
-            reason = "Failed to handle '%s': %s".formatted(event.getClass().getSimpleName(), sentence);
-        }
-        conversation.unanswered(incarnation, event);
+    synchronized void failed(String eventName, String sentence) {
+        errors++;
+        reason = "Failed to handle '%s': %s".formatted(eventName, sentence);
     }
 
     // ---- from the loop
@@ -309,6 +306,7 @@ final class HostedPlugin {
             }
             if (event instanceof SchedulerEvent.Error error) {
                 ended = true;
+                conversation.io().reset();
                 reason = error.message();
                 stops.add(host.clock().instant(), reason);
             }
@@ -324,7 +322,7 @@ final class HostedPlugin {
         enqueue(new PluginWork.DeliverEvent(incarnation, event));
     }
 
-    private synchronized void enqueue(PluginWork.Deliver event) {
+    synchronized void enqueue(PluginWork.Event event) {
         if (runs(event.incarnation()) && !runners.present().enqueue(event)) {
             punish("The plugin did not keep up: %d events were queued."
                     .formatted(runners.present().waiting()));
@@ -512,7 +510,8 @@ final class HostedPlugin {
     synchronized Optional<PluginListing> listing() {
         return Optional.ofNullable(runners.present().description())
                 .filter(declared -> everOpened && !failed)
-                .map(declared -> new PluginListing(id, declared, subscribed));
+                .map(declared -> new PluginListing(
+                        id, declared, subscribed, conversation.io().metrics()));
     }
 
     synchronized PluginStatus status() {

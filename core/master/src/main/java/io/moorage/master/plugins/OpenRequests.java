@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerCall;
 import java.util.Set;
@@ -46,6 +47,8 @@ final class OpenRequests {
         for (var call : calls) {
             if (call instanceof SchedulerCall.Respond respond) {
                 watcher.decided(respond.requestId());
+            } else if (call instanceof SchedulerCall.Io(IoCall.OpenStream stream) && open.remove(stream.requestId())) {
+                watcher.decided(stream.requestId());
             }
         }
         return new Batch(calls);

@@ -4,6 +4,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -14,6 +15,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
+import io.moorage.master.outbound.OutboundHttp;
 import io.moorage.master.replication.PluginReplication;
 import io.moorage.workload.TurnScheduler;
 import java.security.SecureRandom;
@@ -55,6 +57,7 @@ public final class PluginHost implements AutoCloseable {
     private volatile Optional<PluginReplication> replication = Optional.empty();
     private final PluginPaths paths = new PluginPaths();
     private final LedPlugins led;
+    private final OutboundHttp outbound;
     private final StateLimit stateLimit = StateLimit.ofThisProcess();
     private final Set<PluginId> expected = ConcurrentHashMap.newKeySet();
     private volatile Instant electedAt = Instant.EPOCH;
@@ -72,6 +75,7 @@ public final class PluginHost implements AutoCloseable {
         this.clock = clock;
         this.watcher = watcher;
         this.onChange = onChange;
+        outbound = new OutboundHttp(config.destinations());
         led = new LedPlugins(loop, config.settings());
         var zips = new PluginZips(this, config);
         wanted = new WantedPlugins(this, zips);
@@ -207,6 +211,10 @@ public final class PluginHost implements AutoCloseable {
 
     public void cancelTimer(PluginId id, Incarnation incarnation, String name) {
         plugin(id).ifPresent(plugin -> plugin.conversation().cancelTimer(incarnation, name));
+    }
+
+    public void perform(PluginId id, Incarnation incarnation, IoCall call) {
+        plugin(id).ifPresent(plugin -> plugin.conversation().io().perform(incarnation, call));
     }
 
     /** A turn was released. */
@@ -360,6 +368,10 @@ public final class PluginHost implements AutoCloseable {
         return stateLimit;
     }
 
+    OutboundHttp outbound() {
+        return outbound;
+    }
+
     PluginPaths paths() {
         return paths;
     }
@@ -431,5 +443,6 @@ public final class PluginHost implements AutoCloseable {
         wanted.close();
         timers.shutdownNow();
         byId.values().forEach(HostedPlugin::close);
+        outbound.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
+import io.moorage.master.outbound.AllowedDestination;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ public record PluginHostConfig(
         List<Path> bundledDirs,
         Map<PluginId, Map<String, String>> settings,
         Set<PluginId> trusted,
+        List<AllowedDestination> destinations,
         Duration callbackTimeout) {
     public static final Duration CALLBACK_TIMEOUT = Duration.ofSeconds(5);
 

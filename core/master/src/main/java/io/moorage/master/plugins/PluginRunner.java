@@ -5,6 +5,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,7 @@ final class PluginRunner {
     private final CallbackGuard guard = new CallbackGuard(clock::nanos);
 
     /** What the scheduler looks at; whoever takes it out answers for it. */
-    private final AtomicReference<PluginWork.@Nullable Deliver> underWay = new AtomicReference<>();
+    private final AtomicReference<PluginWork.@Nullable Event> underWay = new AtomicReference<>();
 
     private volatile @Nullable SchedulerDescription description;
     private volatile String version;
@@ -77,7 +79,7 @@ final class PluginRunner {
                 while (!(item instanceof PluginWork.Quit)) {
                     item = switch (item) {
                         case PluginWork.Begin begin -> begin(begin);
-                        case PluginWork.Deliver first -> deliverFrom(first);
+                        case PluginWork.Event first -> deliverFrom(first);
                         case PluginWork.Quit quit -> quit;
                     };
                 }
@@ -144,11 +146,10 @@ final class PluginRunner {
     }
 
     /** Deals with the events that wait, for a while, and submits at once what is said to all of them; returns what comes next. */
-    private PluginWork.Item deliverFrom(PluginWork.Deliver first) throws InterruptedException {
+    private PluginWork.Item deliverFrom(PluginWork.Event first) throws InterruptedException {
         long end = System.nanoTime() + GATHER_MAX.toNanos();
         PluginWork.Item next = first;
-        while (next instanceof PluginWork.Deliver deliver
-                && deliver.incarnation().equals(first.incarnation())) {
+        while (next instanceof PluginWork.Event deliver && deliver.incarnation().equals(first.incarnation())) {
             deliver(deliver);
             next = System.nanoTime() < end ? work.poll() : null;
         }
@@ -162,22 +163,39 @@ final class PluginRunner {
         }
     }
 
-    private void deliver(PluginWork.Deliver deliver) {
+    private void deliver(PluginWork.Event deliver) {
         var target = scheduler;
         if (target == null || !owner.runs(deliver.incarnation())) {
             return;
         }
+        switch (deliver) {
+            case PluginWork.DeliverIo io ->
+                invoke(
+                        io,
+                        io.event(),
+                        () -> new IoDelivery(host.clock().instant(), host.entropy(), io.event()).deliverTo(target));
+            case PluginWork.Deliver other -> deliverEvent(other, target);
+        }
+    }
+
+    private void deliverEvent(PluginWork.Deliver deliver, Scheduler target) {
         SchedulerEvent event = deliver.event();
         if (event instanceof SchedulerEvent.Requested requested
                 && owner.conversation().rejectIfFull(requested)) {
             return;
         }
-        Batch batch;
         owner.conversation().tells(event);
+        if (!invoke(deliver, event, () -> target.on(new Delivery(host.clock().instant(), host.entropy(), event)))) {
+            owner.conversation().unanswered(deliver.incarnation(), event);
+        }
+    }
+
+    /** Runs a callback and gathers its calls. Returns false if it failed. */
+    private boolean invoke(PluginWork.Event deliver, Object event, Supplier<Batch> callback) {
+        Batch batch;
         underWay.set(deliver);
         try {
-            var delivery = new Delivery(host.clock().instant(), host.entropy(), event);
-            batch = Objects.requireNonNull(guard.call(() -> target.on(delivery)), "on() returned null");
+            batch = Objects.requireNonNull(guard.call(callback::get), "on() returned null");
             var problem = problem(batch);
             if (problem.isPresent()) {
                 throw new PluginRefusedException(problem.get());
@@ -189,8 +207,8 @@ final class PluginRunner {
                     event.getClass().getSimpleName(),
                     PluginFailure.of(e));
             submit(deliver.incarnation());
-            owner.failed(deliver.incarnation(), event, PluginFailure.sentence(e));
-            return;
+            owner.failed(event.getClass().getSimpleName(), PluginFailure.sentence(e));
+            return false;
         } finally {
             underWay.set(null);
         }
@@ -199,6 +217,7 @@ final class PluginRunner {
             submit(deliver.incarnation());
         }
         gathered.add(paced);
+        return true;
     }
 
     private Optional<String> problem(Batch batch) {
@@ -233,7 +252,7 @@ final class PluginRunner {
     }
 
     /** False if it does not keep up. */
-    boolean enqueue(PluginWork.Deliver event) {
+    boolean enqueue(PluginWork.Event event) {
         return work.deliver(event);
     }
 

@@ -2,6 +2,7 @@ package io.moorage.master.plugins;
 
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.effect.UnrenderedOffers;
 import java.time.Duration;
@@ -40,10 +41,15 @@ final class PluginWork {
     /** A new scheduler is wanted, from this of the plugin's committed. */
     record Begin(Incarnation incarnation, Map<String, Blob> entries) implements Item {}
 
-    /** An event for the present scheduler. */
-    sealed interface Deliver extends Item {
+    /** An event of either family for the present scheduler. */
+    sealed interface Event extends Item {
         Incarnation incarnation();
+    }
 
+    record DeliverIo(Incarnation incarnation, IoEvent event) implements Event {}
+
+    /** A {@link SchedulerEvent}. */
+    sealed interface Deliver extends Event {
         /** Asked for once, when its turn has come, on the plugin's thread. */
         SchedulerEvent event();
     }
@@ -71,7 +77,7 @@ final class PluginWork {
     }
 
     /** False if too many events wait already, or many for too long. One thread at a time delivers. */
-    boolean deliver(Deliver event) {
+    boolean deliver(Event event) {
         int waiting = items.size();
         if (waiting >= PluginHostConfig.EVENTS_MAX || behindTooLong(waiting)) {
             return false;
@@ -115,7 +121,7 @@ final class PluginWork {
 
     void forgetEvents() {
         takeOffers();
-        items.removeIf(Deliver.class::isInstance);
+        items.removeIf(Event.class::isInstance);
     }
 
     void quit() {

@@ -3,6 +3,8 @@ package io.moorage.master.plugins;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoListener;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -12,6 +14,7 @@ import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /** A scheduler in another process, as one of this: each call is asked over the link and waited for on the plugin's thread. */
 final class RemoteFactory implements SchedulerFactory {
@@ -49,12 +52,22 @@ final class RemoteFactory implements SchedulerFactory {
             case FromHost.Failed failed when failed.call() == call -> throw failure(failed);
             case FromHost other -> throw unexpected(other);
         }
-        return this::on;
+        return new IoListener() {
+            @Override
+            public Batch on(Delivery delivery) {
+                return deliver(number -> new ToHost.Deliver(number, delivery));
+            }
+
+            @Override
+            public Batch onIo(IoDelivery delivery) {
+                return deliver(number -> new ToHost.DeliverIo(number, delivery));
+            }
+        };
     }
 
-    private Batch on(Delivery delivery) {
+    private Batch deliver(LongFunction<ToHost> message) {
         long call = ++calls;
-        return switch (session.ask(new ToHost.Deliver(call, delivery))) {
+        return switch (session.ask(message.apply(call))) {
             case FromHost.Returned returned when returned.call() == call && whole(returned.batch()) -> returned.batch();
             case FromHost.Failed failed when failed.call() == call -> throw failure(failed);
             case FromHost other -> throw unexpected(other);

@@ -9,6 +9,8 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoListener;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
@@ -26,12 +28,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Stands between a cluster and one incarnation of the scheduler under test. Tells what they say to each other, and checks what any
  * scheduler owes, whatever it is for.
  */
-final class SchedulerWatch {
+final class SchedulerWatch implements IoListener {
     /** After it an offer that nobody answered is hoarded, and an update that nobody acknowledged is forgotten. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -53,27 +56,37 @@ final class SchedulerWatch {
         this.state = new TreeMap<>(start.state());
     }
 
-    Batch on(Delivery delivery) {
+    @Override
+    public Batch on(Delivery delivery) {
         broken.tell("scheduler receives " + EventText.of(delivery.event()));
         hear(delivery.event(), delivery.now());
-        var batch = decide(delivery);
+        return checked(decide(delivery.event(), () -> scheduler.on(delivery)), delivery.now());
+    }
+
+    @Override
+    public Batch onIo(IoDelivery delivery) {
+        broken.tell("scheduler receives " + delivery.event().getClass().getSimpleName());
+        return checked(decide(delivery.event(), () -> delivery.deliverTo(scheduler)), delivery.now());
+    }
+
+    private Batch checked(Batch batch, Instant now) {
         batch.calls().forEach(this::keep);
         batch.calls().forEach(call -> {
             broken.tell("scheduler sends " + EventText.of(call));
             check(call);
         });
-        owed(delivery.now());
+        owed(now);
         return batch;
     }
 
-    private Batch decide(Delivery delivery) {
+    private Batch decide(Object event, Supplier<Batch> callback) {
         try {
-            return java.util.Objects.requireNonNull(scheduler.on(delivery), "on() returned null");
+            return java.util.Objects.requireNonNull(callback.get(), "on() returned null");
         } catch (RuntimeException e) {
             var stack = new StringWriter();
             e.printStackTrace(new PrintWriter(stack));
             throw broken.rule("The scheduler threw an exception on %s; a master would not redeliver the event: %s"
-                    .formatted(delivery.event().getClass().getSimpleName(), stack));
+                    .formatted(event.getClass().getSimpleName(), stack));
         }
     }
 

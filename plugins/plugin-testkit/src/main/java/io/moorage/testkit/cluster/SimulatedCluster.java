@@ -15,6 +15,7 @@ import io.moorage.simulation.SimCluster;
 import io.moorage.simulation.SimHost;
 import io.moorage.simulation.SimNetwork;
 import io.moorage.simulation.Weather;
+import io.moorage.testkit.io.FakeIo;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -304,6 +305,11 @@ public final class SimulatedCluster {
             query.computeIfAbsent(sides[0], name -> new ArrayList<>()).add(sides.length == 1 ? "" : sides[1]);
         }
         return query;
+    }
+
+    /** Returns the scheduler's streams, outbound requests and metrics. Results arrive when time advances. */
+    public FakeIo io() {
+        return scheduler.io();
     }
 
     /** Returns the scheduler's committed key-value state. */

@@ -1,21 +1,28 @@
 package io.moorage.testkit.cluster;
 
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
+import io.moorage.simulation.SimIo;
+import io.moorage.testkit.io.FakeIo;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The scheduler under test, with its start through its bytes and a watch over each of its incarnations. */
-final class WatchedFactory implements SchedulerFactory {
+final class WatchedFactory implements SchedulerFactory, SimIo {
     private static final RecordCodec<Start> STARTS = RecordCodec.cbor(Start.class);
 
     private final SchedulerFactory factory;
     private final Broken broken;
+    private final FakeIo io = new FakeIo();
     private final SortedMap<String, String> launched = new TreeMap<>();
     private Optional<SchedulerWatch> current = Optional.empty();
 
@@ -38,13 +45,14 @@ final class WatchedFactory implements SchedulerFactory {
 
     @Override
     public Scheduler create(Start start) {
+        io.reset();
         broken.tell(
                 "scheduler created (stored entries: %d)".formatted(start.state().size()));
         try {
             var watch =
                     new SchedulerWatch(factory.create(STARTS.decode(STARTS.encode(start))), start, broken, launched);
             current = Optional.of(watch);
-            return watch::on;
+            return watch;
         } catch (CodecException e) {
             throw broken.rule("Cannot serialize and deserialize Start: " + e.getMessage());
         }
@@ -58,5 +66,24 @@ final class WatchedFactory implements SchedulerFactory {
     /** The names of all tasks that any incarnation launched, by id. */
     SortedMap<String, String> launched() {
         return launched;
+    }
+
+    FakeIo io() {
+        return io;
+    }
+
+    @Override
+    public void perform(IoCall call, Instant now, Consumer<IoEvent> results) {
+        io.perform(call, now, results);
+    }
+
+    @Override
+    public void reset() {
+        io.reset();
+    }
+
+    @Override
+    public void expire(Instant now) {
+        io.expire(now);
     }
 }

@@ -1,0 +1,146 @@
+package io.moorage.api.scheduler;
+
+import io.moorage.api.Blob;
+import io.moorage.api.Experimental;
+import io.moorage.api.format.TypeName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A call that streams a response, sends an HTTP request or publishes metrics. The master performs these calls in order,
+ * after their batch is committed. Streams, requests and metrics end with the incarnation. A scheduler receives the
+ * results by implementing {@link IoListener}. Add a call to a batch as a {@link SchedulerCall.Io}.
+ *
+ * @since 0.2
+ */
+@Experimental(since = "0.2")
+public sealed interface IoCall {
+    /** The size limit of one stream write, and of the body of an outbound request or its response. */
+    int BODY_BYTES_MAX = 1024 * 1024;
+
+    /** Returns the approximate size of this call, which counts toward the size limit of its batch. */
+    default long bytes() {
+        return switch (this) {
+            case OpenStream open -> open.headers().toString().length();
+            case WriteStream write -> write.data().length();
+            case CloseStream close -> 0;
+            case SendHttp send ->
+                (long) send.body().length()
+                        + send.url().length()
+                        + send.headers().toString().length();
+            case PublishMetrics publish -> 256L * publish.metrics().size();
+        };
+    }
+
+    private static void requireSize(Blob body) {
+        if (body.length() > BODY_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "A body must have at most %d bytes; got %d.".formatted(BODY_BYTES_MAX, body.length()));
+        }
+    }
+
+    /** Responds with status 200 and keeps the response open. Use it instead of {@link SchedulerCall.Respond}. */
+    @TypeName("OpenStream")
+    record OpenStream(RequestId requestId, Map<String, String> headers) implements IoCall {
+        /** The open streams of one plugin. Further clients get status 503. */
+        public static final int STREAMS_MAX = 1024;
+
+        /** The unread bytes at which a client is disconnected. */
+        public static final int BUFFER_BYTES_MAX = 4 * 1024 * 1024;
+
+        public OpenStream {
+            Objects.requireNonNull(requestId);
+            headers = Map.copyOf(headers);
+        }
+    }
+
+    /** Appends the same bytes to each of the streams. Closed streams are skipped. */
+    @TypeName("WriteStream")
+    record WriteStream(List<RequestId> streams, Blob data) implements IoCall {
+        public WriteStream {
+            streams = streams.stream().map(Objects::requireNonNull).distinct().toList();
+            requireSize(data);
+        }
+    }
+
+    /** Completes a response after the bytes written so far. */
+    @TypeName("CloseStream")
+    record CloseStream(RequestId requestId) implements IoCall {
+        public CloseStream {
+            Objects.requireNonNull(requestId);
+        }
+    }
+
+    /**
+     * Sends a request to a destination that the operator allows. Redirects are not followed. The result is one
+     * {@link IoEvent.HttpResponded} or {@link IoEvent.HttpFailed}, unless the incarnation ends first.
+     *
+     * @param id any text; the result repeats it
+     * @param timeout the limit for the whole exchange
+     */
+    @TypeName("SendHttp")
+    record SendHttp(String id, String method, String url, Map<String, String> headers, Blob body, Duration timeout)
+            implements IoCall {
+        /** The unfinished requests of one plugin. */
+        public static final int IN_FLIGHT_MAX = 128;
+
+        public static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
+        private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+        public SendHttp {
+            Objects.requireNonNull(id);
+            Objects.requireNonNull(method);
+            Objects.requireNonNull(url);
+            headers = Map.copyOf(headers);
+            requireSize(body);
+            if (!timeout.isPositive() || timeout.compareTo(TIMEOUT_MAX) > 0) {
+                throw new IllegalArgumentException(
+                        "The timeout must be positive and at most %s; got %s.".formatted(TIMEOUT_MAX, timeout));
+            }
+        }
+
+        /** Returns a GET request with a timeout of 30 s. */
+        public static SendHttp get(String id, String url) {
+            return new SendHttp(id, "GET", url, Map.of(), Blob.EMPTY, TIMEOUT);
+        }
+
+        /** Returns a POST request with a timeout of 30 s. */
+        public static SendHttp postJson(String id, String url, String json) {
+            return new SendHttp(id, "POST", url, Map.of("Content-Type", "application/json"), Blob.utf8(json), TIMEOUT);
+        }
+
+        /** Omits the URL, headers and body, which may hold credentials. */
+        @Override
+        public String toString() {
+            return "SendHttp[%s %s]".formatted(method, id);
+        }
+    }
+
+    /** Replaces all of this plugin's metrics at the master's {@code /metrics}. */
+    @TypeName("PublishMetrics")
+    record PublishMetrics(List<Metric> metrics) implements IoCall {
+        public static final int SERIES_MAX = 5_000;
+
+        public PublishMetrics {
+            metrics = List.copyOf(metrics);
+            if (metrics.size() > SERIES_MAX) {
+                throw new IllegalArgumentException(
+                        "Cannot publish %d series (limit %d).".formatted(metrics.size(), SERIES_MAX));
+            }
+            var series = new HashSet<Map.Entry<String, Map<String, String>>>();
+            var types = new HashMap<String, Metric.Type>();
+            for (var metric : metrics) {
+                if (!series.add(Map.entry(metric.name(), metric.labels()))
+                        || types.computeIfAbsent(metric.name(), name -> metric.type()) != metric.type()) {
+                    throw new IllegalArgumentException(
+                            "The series of metric '%s' must have one type and distinct labels."
+                                    .formatted(metric.name()));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.moorage.api.scheduler;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.format.TypeName;
+
+/**
+ * The result of an {@link IoCall}. Only the incarnation that made the call receives it.
+ *
+ * @since 0.2
+ */
+@Experimental(since = "0.2")
+public sealed interface IoEvent {
+    /** A stream has ended without {@link IoCall.CloseStream}, or could not be opened. */
+    @TypeName("StreamClosed")
+    record StreamClosed(RequestId requestId, CloseCause cause) implements IoEvent {}
+
+    /** The response to an outbound request, with any status. Header names are in lower case. */
+    @TypeName("HttpResponded")
+    record HttpResponded(String id, Response response) implements IoEvent {}
+
+    /** An outbound request has no response. */
+    @TypeName("HttpFailed")
+    record HttpFailed(String id, FailureCause cause, String message) implements IoEvent {}
+
+    /** Why a stream ended. */
+    enum CloseCause {
+        DISCONNECTED,
+        /** The client's buffer was full. */
+        TOO_SLOW,
+        /** The plugin has too many streams, or a header is invalid. */
+        REJECTED
+    }
+
+    /** Why an outbound request failed. With the first three causes, nothing was sent. */
+    enum FailureCause {
+        NOT_ALLOWED,
+        INVALID,
+        TOO_MANY,
+        CONNECTION,
+        TIMEOUT,
+        TOO_LARGE
+    }
+}

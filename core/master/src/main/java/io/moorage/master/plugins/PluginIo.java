@@ -1,0 +1,109 @@
+package io.moorage.master.plugins;
+
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Metric;
+import io.moorage.api.scheduler.RequestId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The streams, outbound requests and metrics of a plugin's current incarnation. Guarded by the plugin's monitor. */
+final class PluginIo {
+    private final HostedPlugin plugin;
+    private final PluginHost host;
+    private final Map<RequestId, ResponseStream> streams = new HashMap<>();
+    private final Set<CompletableFuture<IoEvent>> requests = new HashSet<>();
+    private volatile List<Metric> metrics = List.of();
+
+    PluginIo(HostedPlugin plugin, PluginHost host) {
+        this.plugin = plugin;
+        this.host = host;
+    }
+
+    /** Performs a committed call. Runs on the main loop, so it must not block. */
+    void perform(Incarnation incarnation, IoCall call) {
+        synchronized (plugin) {
+            if (!plugin.runs(incarnation)) {
+                return;
+            }
+            switch (call) {
+                case IoCall.OpenStream open -> open(incarnation, open);
+                case IoCall.WriteStream write -> {
+                    var data = write.data().toBytes();
+                    write.streams().stream()
+                            .map(streams::get)
+                            .filter(Objects::nonNull)
+                            .forEach(stream -> stream.write(data));
+                }
+                case IoCall.CloseStream close ->
+                    Optional.ofNullable(streams.remove(close.requestId())).ifPresent(ResponseStream::end);
+                case IoCall.SendHttp send -> send(incarnation, send);
+                case IoCall.PublishMetrics publish -> metrics = publish.metrics();
+            }
+        }
+    }
+
+    List<Metric> metrics() {
+        return metrics;
+    }
+
+    /** Ends everything that the incarnation started, without events. */
+    void reset() {
+        synchronized (plugin) {
+            streams.values().forEach(ResponseStream::abort);
+            streams.clear();
+            requests.forEach(request -> request.cancel(false));
+            requests.clear();
+            metrics = List.of();
+        }
+    }
+
+    private void open(Incarnation incarnation, IoCall.OpenStream call) {
+        var id = call.requestId();
+        if (streams.containsKey(id)) {
+            return;
+        }
+        host.watcher()
+                .openStream(plugin.id(), call, streams.size() >= IoCall.OpenStream.STREAMS_MAX, cause -> {
+                    synchronized (plugin) {
+                        if (streams.remove(id) != null) {
+                            deliver(incarnation, new IoEvent.StreamClosed(id, cause));
+                        }
+                    }
+                })
+                .ifPresentOrElse(
+                        stream -> streams.put(id, stream),
+                        () -> deliver(incarnation, new IoEvent.StreamClosed(id, IoEvent.CloseCause.DISCONNECTED)));
+    }
+
+    private void send(Incarnation incarnation, IoCall.SendHttp call) {
+        if (requests.size() >= IoCall.SendHttp.IN_FLIGHT_MAX) {
+            deliver(
+                    incarnation,
+                    new IoEvent.HttpFailed(
+                            call.id(),
+                            IoEvent.FailureCause.TOO_MANY,
+                            "The plugin already has %d requests in flight.".formatted(requests.size())));
+            return;
+        }
+        var result = host.outbound().send(plugin.id(), call);
+        requests.add(result);
+        var unused = result.thenAccept(event -> {
+            synchronized (plugin) {
+                requests.remove(result);
+                deliver(incarnation, event);
+            }
+        });
+    }
+
+    private void deliver(Incarnation incarnation, IoEvent event) {
+        plugin.enqueue(new PluginWork.DeliverIo(incarnation, event));
+    }
+}

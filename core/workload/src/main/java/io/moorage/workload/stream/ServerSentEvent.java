@@ -1,0 +1,25 @@
+package io.moorage.workload.stream;
+
+import io.moorage.api.Blob;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+
+/**
+ * One event in the {@code text/event-stream} format of the HTML standard.
+ *
+ * @param role the role that the event concerns; callers confined to other roles do not receive it
+ * @param id the value that a reconnecting client sends as {@code Last-Event-ID}, or an empty string
+ */
+@Experimental(since = "0.2")
+public record ServerSentEvent(Role role, String type, String id, String data) {
+    public ServerSentEvent {
+        if ((type + id).chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("An event's type and ID must not contain control characters.");
+        }
+    }
+
+    Blob encode() {
+        return Blob.utf8((id.isEmpty() ? "" : "id: " + id + "\n") + "event: " + type + "\ndata: "
+                + data.replaceAll("\r\n|\r|\n", "\ndata: ") + "\n\n");
+    }
+}

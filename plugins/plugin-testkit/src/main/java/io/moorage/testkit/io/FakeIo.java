@@ -1,0 +1,131 @@
+package io.moorage.testkit.io;
+
+import io.moorage.api.Blob;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Metric;
+import io.moorage.api.scheduler.RequestId;
+import io.moorage.api.scheduler.Response;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The committed streams, outbound requests and metrics of a scheduler under test. The test plays the servers. */
+public final class FakeIo {
+    private record Exchange(IoCall.SendHttp request, Instant deadline, Consumer<IoEvent> results) {}
+
+    private final Map<RequestId, FakeStream> streams = new LinkedHashMap<>();
+    private final List<Exchange> exchanges = new ArrayList<>();
+    private Optional<FakeStream> last = Optional.empty();
+    private List<Metric> metrics = List.of();
+
+    /** Returns the stream that was opened last. The request that opens a stream returns 200 with an empty body. */
+    public FakeStream lastStream() {
+        return last.orElseThrow(() -> new AssertionError("The scheduler has not opened a stream."));
+    }
+
+    /** Returns the outbound requests that have no result yet, oldest first. */
+    public List<IoCall.SendHttp> requests() {
+        return exchanges.stream().map(Exchange::request).toList();
+    }
+
+    public void respond(String id, int status, String body) {
+        respond(id, new Response(status, Map.of(), Blob.utf8(body)));
+    }
+
+    public void respond(String id, Response response) {
+        finish(
+                exchange(id),
+                response.body().length() > IoCall.BODY_BYTES_MAX
+                        ? failure(id, IoEvent.FailureCause.TOO_LARGE)
+                        : new IoEvent.HttpResponded(id, response));
+    }
+
+    public void fail(String id, IoEvent.FailureCause cause) {
+        finish(exchange(id), failure(id, cause));
+    }
+
+    public List<Metric> metrics() {
+        return metrics;
+    }
+
+    /** Performs a committed call. Called by the test host. */
+    public void perform(IoCall call, Instant now, Consumer<IoEvent> results) {
+        switch (call) {
+            case IoCall.OpenStream open -> open(open.requestId(), results);
+            case IoCall.WriteStream write ->
+                write.streams().stream()
+                        .map(streams::get)
+                        .filter(Objects::nonNull)
+                        .forEach(stream -> stream.write(write.data()));
+            case IoCall.CloseStream close ->
+                Optional.ofNullable(streams.remove(close.requestId())).ifPresent(FakeStream::end);
+            case IoCall.SendHttp send
+            when exchanges.size() >= IoCall.SendHttp.IN_FLIGHT_MAX ->
+                results.accept(failure(send.id(), IoEvent.FailureCause.TOO_MANY));
+            case IoCall.SendHttp send -> exchanges.add(new Exchange(send, now.plus(send.timeout()), results));
+            case IoCall.PublishMetrics publish -> metrics = publish.metrics();
+        }
+    }
+
+    /** Fails the requests whose timeout has passed. Called by the test host. */
+    public void expire(Instant now) {
+        exchanges.stream()
+                .filter(exchange -> !exchange.deadline().isAfter(now))
+                .toList()
+                .forEach(exchange -> finish(exchange, failure(exchange.request().id(), IoEvent.FailureCause.TIMEOUT)));
+    }
+
+    /** Returns the earliest timeout of a pending request, or {@link Instant#MAX}. */
+    public Instant nextDeadline() {
+        return exchanges.stream()
+                .map(Exchange::deadline)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+    }
+
+    /** Ends everything that an incarnation started. Called by the test host. */
+    public void reset() {
+        streams.values().forEach(FakeStream::end);
+        streams.clear();
+        exchanges.clear();
+        metrics = List.of();
+    }
+
+    private void open(RequestId id, Consumer<IoEvent> results) {
+        var stream = streams.computeIfAbsent(
+                id,
+                absent -> new FakeStream(cause -> {
+                    streams.remove(id);
+                    results.accept(new IoEvent.StreamClosed(id, cause));
+                }));
+        last = Optional.of(stream);
+        if (streams.size() > IoCall.OpenStream.STREAMS_MAX) {
+            stream.close(IoEvent.CloseCause.REJECTED);
+        }
+    }
+
+    private Exchange exchange(String id) {
+        return exchanges.stream()
+                .filter(exchange -> exchange.request().id().equals(id))
+                .findFirst()
+                .orElseThrow(
+                        () -> new AssertionError("Request '%s' is not pending. Pending: %s".formatted(id, requests())));
+    }
+
+    private void finish(Exchange exchange, IoEvent result) {
+        if (exchanges.remove(exchange)) {
+            exchange.results().accept(result);
+        }
+    }
+
+    private static IoEvent failure(String id, IoEvent.FailureCause cause) {
+        return new IoEvent.HttpFailed(id, cause, "Simulated failure: " + cause);
+    }
+}
