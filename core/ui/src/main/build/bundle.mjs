@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 
 const WEB = 'src/main/web';
 const out = process.argv[2];
-const files = ['index.html'];
+const files = ['index.html', 'plugin-frame.html'];
 mkdirSync(out, { recursive: true });
 
 const { outputFiles } = await build({
@@ -38,4 +38,5 @@ for (const file of outputFiles) {
 }
 page = page.replace('"icon.svg"', `"/moorage/ui/${emit('icon.svg', readFileSync(join(WEB, 'icon.svg')))}"`);
 writeFileSync(join(out, 'index.html'), page);
+writeFileSync(join(out, 'plugin-frame.html'), readFileSync(join(WEB, 'plugin-frame.html')));
 writeFileSync(join(out, 'files.txt'), files.join('\n') + '\n');

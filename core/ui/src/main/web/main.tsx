@@ -5,19 +5,28 @@ import { BatchPage, BatchesPage } from './batches';
 import { AgentsPage, ClusterPage, FrameworksPage } from './cluster';
 import { JobPage, JobsPage } from './jobs';
 import { signOut, signedIn } from './identity';
-import { begin, start, useView } from './live';
+import { begin, start, useAnswer, useView } from './live';
 import { LoginPage, useAsked } from './login';
 import { Confirmation } from './pieces';
+import { PluginPage, type PluginTab } from './plugin-page';
 import { PluginsPage } from './plugins';
 import { CreatePage, ServicesPage } from './services';
 import { ServicePage } from './service';
 import { TaskPage, TasksPage } from './tasks';
+import { type Kind, WORKLOADS, WorkloadPage, WorkloadsPage } from './workloads';
+
+/** What the plugins add to the web UI. */
+interface Additions {
+  kinds: Kind[];
+  pages: PluginTab[];
+}
 
 const PAGES = [
   ['cluster', 'Cluster'],
   ['services', 'Services'],
   ['jobs', 'Jobs'],
   ['batches', 'Batches'],
+  ['workloads', 'Workloads'],
   ['tasks', 'Tasks'],
   ['agents', 'Agents'],
   ['frameworks', 'Frameworks'],
@@ -34,7 +43,7 @@ function route(): string[] {
   }
 }
 
-function Page({ parts }: { parts: string[] }) {
+function Page({ parts, additions }: { parts: string[]; additions?: Additions }) {
   const view = useView();
   const [page, first, second] = parts;
   switch (page) {
@@ -48,6 +57,15 @@ function Page({ parts }: { parts: string[] }) {
       return first ? <BatchPage key={first} id={first} /> : <BatchesPage />;
     case 'tasks':
       return first && second ? <TaskPage key={second} view={view} frameworkId={first} taskId={second} /> : <TasksPage view={view} />;
+    case 'workloads': {
+      const kinds = additions?.kinds ?? [];
+      const kind = kinds.find(({ name }) => name === first);
+      return kind && second ? <WorkloadPage key={`${first}:${second}`} kind={kind} id={second} /> : <WorkloadsPage kinds={kinds} />;
+    }
+    case 'plugin': {
+      const tab = additions?.pages.find(({ plugin }) => plugin === first);
+      return tab ? <PluginPage key={first} tab={tab} /> : <p class="empty">{additions ? 'No such plugin page.' : 'Loading.'}</p>;
+    }
     case 'agents':
       return <AgentsPage view={view} />;
     case 'frameworks':
@@ -72,6 +90,7 @@ function Connection() {
 function Frame() {
   const [parts, setParts] = useState(route);
   const asked = useAsked();
+  const additions = useAnswer<Additions>(WORKLOADS).value;
   const main = useRef<HTMLElement>(null);
   useEffect(() => {
     const changed = () => {
@@ -108,6 +127,11 @@ function Frame() {
               {title}
             </a>
           ))}
+          {additions?.pages.map(({ plugin, title }) => (
+            <a key={`plugin/${plugin}`} href={`#/plugin/${plugin}`} aria-current={here === 'plugin' && parts[1] === plugin ? 'page' : undefined}>
+              {title}
+            </a>
+          ))}
         </nav>
         <Connection />
         {signedIn() && (
@@ -117,7 +141,7 @@ function Frame() {
         )}
       </header>
       <main id="main" tabIndex={-1} ref={main}>
-        {asked ? <LoginPage then={begin} /> : <Page parts={parts} />}
+        {asked ? <LoginPage then={begin} /> : <Page parts={parts} additions={additions} />}
       </main>
       <Confirmation />
     </>

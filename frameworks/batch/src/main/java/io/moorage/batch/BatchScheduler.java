@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.StateLoader;
 import io.moorage.batch.http.Api;
+import io.moorage.batch.http.BatchKind;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
@@ -21,11 +22,11 @@ final class BatchScheduler extends TurnScheduler {
     private static final Logger LOG = System.getLogger(BatchScheduler.class.getName());
 
     private final BatchEngine engine;
-    private final Api api;
+    private final BatchKind api;
 
     BatchScheduler(Start start, FrameworkInfo framework) {
         engine = new BatchEngine(StateLoader.load(start.state()), framework);
-        api = new Api(engine);
+        api = new BatchKind(engine, new Api(engine));
         engine.state()
                 .setAside()
                 .forEach((key, why) -> LOG.log(

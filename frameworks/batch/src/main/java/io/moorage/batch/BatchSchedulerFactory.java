@@ -16,7 +16,8 @@ import org.pf4j.Extension;
 public final class BatchSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES));
+        return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
+                .withKinds("batch");
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.StateLoader;
 import io.moorage.cron.http.Api;
+import io.moorage.cron.http.CronKind;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
@@ -23,11 +24,11 @@ final class CronScheduler extends TurnScheduler {
     private static final Logger LOG = System.getLogger(CronScheduler.class.getName());
 
     private final CronEngine engine;
-    private final Api api;
+    private final CronKind api;
 
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter) {
         engine = new CronEngine(StateLoader.load(start.state(), start.now()), retryAfter, framework);
-        api = new Api(engine, start.config());
+        api = new CronKind(engine, new Api(engine, start.config()));
         engine.state()
                 .quarantine()
                 .forEach((key, why) -> LOG.log(

@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
 import io.moorage.service.http.Api;
+import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
@@ -22,11 +23,11 @@ final class ServiceScheduler extends TurnScheduler {
     private static final Logger LOG = System.getLogger(ServiceScheduler.class.getName());
 
     private final ServiceEngine engine;
-    private final Api api;
+    private final ServiceKind api;
 
     ServiceScheduler(Start start, FrameworkInfo framework) {
         engine = new ServiceEngine(StateLoader.load(start.state()), framework);
-        api = new Api(engine, start.config());
+        api = new ServiceKind(engine, new Api(engine, start.config()));
         engine.state()
                 .quarantine()
                 .forEach((key, why) -> LOG.log(

@@ -15,7 +15,8 @@ import org.pf4j.Extension;
 public final class ServiceSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("marathon", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES));
+        return TurnScheduler.describe("marathon", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
+                .withKinds("service");
     }
 
     @Override

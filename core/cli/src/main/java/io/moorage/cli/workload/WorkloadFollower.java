@@ -35,7 +35,7 @@ public record WorkloadFollower(KindClient kind, Duration timeout, Consumer<Strin
                 printed = workload.progress();
                 print.accept("  " + printed);
                 progressAt = System.nanoTime();
-            } else if (System.nanoTime() - progressAt > timeout.toNanos()) {
+            } else if (!workload.state().equals("running") && System.nanoTime() - progressAt > timeout.toNanos()) {
                 throw FailedException.refused(
                         "Timed out waiting for '%s'.".formatted(reference),
                         "No progress for %s: %s".formatted(Words.duration(timeout), printed),

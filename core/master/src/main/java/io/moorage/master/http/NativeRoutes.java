@@ -8,6 +8,7 @@ import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
 import io.moorage.master.grid.MasterGrid;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.TokenIssuer;
 import io.moorage.master.identity.Visible;
@@ -99,9 +100,13 @@ public final class NativeRoutes {
         parts.gate().mount(router);
         first.accept(router);
         router.route()
-                .handler(
-                        new PluginRoutes(vertx, parts.loop(), parts.plugins(), parts.responses(), parts.audit())
-                                ::handle);
+                .handler(new PluginRoutes(
+                        vertx,
+                        parts.loop(),
+                        parts.plugins(),
+                        parts.responses(),
+                        parts.audit(),
+                        !parts.gate().mayChange(Caller.ANYBODY))::handle);
         router.route(ROOT + "/*").handler(parts.audit()::follow);
         router.route(ROOT + "/*").handler(NativeReads.guard(parts.loop()));
         WebPage.load()

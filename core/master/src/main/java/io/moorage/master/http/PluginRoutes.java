@@ -26,8 +26,16 @@ final class PluginRoutes {
     private final PluginHost plugins;
     private final PendingResponses responses;
     private final AuditLog audit;
+    private final boolean tokensInUse;
 
-    PluginRoutes(Vertx vertx, MasterLoop loop, PluginHost plugins, PendingResponses responses, AuditLog audit) {
+    PluginRoutes(
+            Vertx vertx,
+            MasterLoop loop,
+            PluginHost plugins,
+            PendingResponses responses,
+            AuditLog audit,
+            boolean tokensInUse) {
+        this.tokensInUse = tokensInUse;
         this.vertx = vertx;
         this.loop = loop;
         this.plugins = plugins;
@@ -51,6 +59,9 @@ final class PluginRoutes {
         if (answerer.isEmpty()) {
             context.next();
             return;
+        }
+        if (tokensInUse) {
+            PluginFrame.sandbox(context);
         }
         audit.oweIfChanging(context);
         if (!loop.published().leads()) {

@@ -80,6 +80,10 @@ final class WebPage {
             context.next();
             return;
         }
+        if (name.equals(PluginFrame.FILE)) {
+            PluginFrame.serve(context, content);
+            return;
+        }
         context.response()
                 .putHeader("content-type", type(name))
                 .putHeader("cache-control", "public, max-age=31536000, immutable")

@@ -5,13 +5,12 @@ import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.RequestId;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The streams, outbound requests and metrics of a plugin's current incarnation. Guarded by the plugin's monitor. */
@@ -19,7 +18,7 @@ final class PluginIo {
     private final HostedPlugin plugin;
     private final PluginHost host;
     private final Map<RequestId, ResponseStream> streams = new HashMap<>();
-    private final Set<CompletableFuture<IoEvent>> requests = new HashSet<>();
+    private final List<CompletableFuture<IoEvent>> requests = new ArrayList<>();
     private volatile List<Metric> metrics = List.of();
 
     PluginIo(HostedPlugin plugin, PluginHost host) {
@@ -97,7 +96,7 @@ final class PluginIo {
         requests.add(result);
         var unused = result.thenAccept(event -> {
             synchronized (plugin) {
-                requests.remove(result);
+                requests.removeIf(CompletableFuture::isDone);
                 deliver(incarnation, event);
             }
         });

@@ -105,7 +105,9 @@ public final class KindRoutes {
         requireValid();
         var existing = kind.summary(turn, id);
         var role = named.or(() -> existing.map(Workload::role)).orElse(Role.DEFAULT);
-        json.put("role", role.value());
+        if (!role.equals(Role.DEFAULT)) {
+            json.put("role", role.value());
+        }
         var action = kind.prepare(new Change(turn, id, role, call), definition);
         definition.rejectUnknown();
         requireValid();

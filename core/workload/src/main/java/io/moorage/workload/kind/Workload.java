@@ -22,6 +22,8 @@ public final class Workload {
         WAITING,
         STARTING,
         READY,
+        /** Work that will finish is in progress. {@code moor run} waits for it without a timeout. */
+        RUNNING,
         STOPPING,
         SUCCEEDED,
         FAILED

@@ -28,7 +28,7 @@ public interface WorkloadKind {
      * Reads a definition, without changing any state, and returns the action that creates or updates the workload. The
      * action is skipped in a dry run, if the cursor has errors, or if the definition has a field that was not read.
      *
-     * @param definition the definition, with {@code role} filled in; {@code kind}, {@code id} and {@code role} are already read
+     * @param definition the definition, with {@code role} filled in unless it is {@code *}; {@code kind}, {@code id} and {@code role} are already read
      */
     Runnable prepare(Change change, Cursor definition);
 

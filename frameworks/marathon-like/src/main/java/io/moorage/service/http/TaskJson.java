@@ -46,7 +46,7 @@ final class TaskJson {
         return json;
     }
 
-    private static String state(Instance instance) {
+    static String state(Instance instance) {
         if (instance.stopping() && !instance.unreachable()) {
             return "TASK_KILLING";
         }

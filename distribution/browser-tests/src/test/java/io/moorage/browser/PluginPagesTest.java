@@ -1,0 +1,103 @@
+package io.moorage.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The generic workload pages and a plugin's own tab, on a master that requires a token. */
+@Tag("full")
+@Tag("scenarios")
+class PluginPagesTest extends PageTest {
+    private MasterClient client;
+
+    @BeforeAll
+    static void startUp() throws IOException {
+        start(List.of("--authenticate"));
+    }
+
+    @BeforeEach
+    void signIn() throws IOException {
+        client = new MasterClient(MasterAddress.parse(up.url(), "the test"), "the test").bearing(up.token());
+        page.navigate(up.url());
+        page.getByTestId("token").fill(up.token());
+        button("Sign in").click();
+    }
+
+    @Test
+    void shouldScaleAndRemoveAWorkload() {
+        var app = Json.object()
+                .put("id", "/team/web")
+                .put("cmd", "echo started; sleep 600")
+                .put("cpus", 0.1)
+                .put("mem", 32);
+        client.post("/moorage/v1/workloads/service", Optional.of(app)).orFail("Cannot create the app.", "");
+        page.locator("nav").getByText("Workloads").click();
+        page.locator("main a").getByText("/team/web").click();
+        assertThat(page.locator(".badge").first()).hasText("ready");
+
+        page.getByLabel("Count of instances").fill("2");
+        button("Scale instances").click();
+        assertThat(page.locator("main")).containsText("2 of 2");
+        page.locator("th button").first().click();
+        assertThat(page.locator(".tail pre")).containsText("started");
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/workload.png")));
+
+        button("Remove").click();
+        button("Remove workload").click();
+        up.await("the app is removed", () -> client.get("/v2/apps/team/web").notFound());
+    }
+
+    @Test
+    void shouldLetAPluginPageUseOnlyItsOwnRoutes() throws Exception {
+        install();
+        page.locator("nav").getByText("Notes").click();
+        var frame = page.frameLocator("iframe");
+
+        assertThat(frame.locator("#storage")).hasText("SecurityError");
+        assertThat(frame.locator("#foreign")).containsText("may only request /note");
+        assertThat(frame.locator("#stream")).containsText("hello");
+        frame.locator("button").click();
+        up.await("the note is saved", () -> client.get("/note/text").text().equals("[7]"));
+        Assertions.assertThat(client.header("/note", "content-security-policy").orElseThrow())
+                .startsWith("sandbox ");
+    }
+
+    private void install() throws Exception {
+        var name = NotePlugin.class.getName();
+        var classFile = name.replace('.', '/') + ".class";
+        var file = Files.createDirectories(up.plugins()).resolve("note.zip");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry("plugin.properties"));
+            zip.write(
+                    "plugin.id=note\nplugin.version=1.0.0\nplugin.requires=>=0.1.0\n".getBytes(StandardCharsets.UTF_8));
+            zip.putNextEntry(new ZipEntry("classes/META-INF/extensions.idx"));
+            zip.write(name.getBytes(StandardCharsets.UTF_8));
+            zip.putNextEntry(new ZipEntry("classes/" + classFile));
+            Files.copy(Path.of("target/test-classes", classFile), zip);
+        }
+        var sha256 =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
+        var installed = client.post(
+                "/moorage/v1/plugins",
+                Optional.of(Json.object().put("file", "note.zip").put("sha256", sha256)));
+        Assertions.assertThat(installed.ok()).as(installed.text()).isTrue();
+    }
+}

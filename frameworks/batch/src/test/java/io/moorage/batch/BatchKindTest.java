@@ -1,0 +1,34 @@
+package io.moorage.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.testkit.SchedulerHost;
+import org.junit.jupiter.api.Test;
+
+class BatchKindTest {
+    private static final String KIND = "/moorage/v1/workloads/batch";
+    private static final String ONE = KIND + "/sweep";
+    private static final String DEFINITION = "{'kind':'batch','id':'sweep','tasks':['work'],'cpus':1}";
+
+    @Test
+    void shouldRunAndRemoveThroughTheWorkloadApi() {
+        var host = new SchedulerHost(new BatchSchedulerFactory(), 1);
+        host.addAgent("a", 4);
+        assertThat(host.request("POST", KIND + "?dryRun=true", DEFINITION.replace(":1}", ":-1}"))
+                        .status())
+                .isEqualTo(422);
+        assertThat(host.request("POST", KIND, DEFINITION).status()).isEqualTo(201);
+        host.settle(4);
+
+        assertThat(host.get(KIND).at("/workloads/0/state").asText()).isEqualTo("RUNNING");
+        assertThat(host.get(ONE).at("/tasks/0/state").asText()).isEqualTo("TASK_RUNNING");
+        assertThat(host.request("PATCH", ONE, "{'count':2}").status()).isEqualTo(422);
+        host.settle(4);
+        assertThat(host.live()).hasSize(1);
+
+        assertThat(host.request("DELETE", ONE, "").status()).isEqualTo(200);
+        host.settle(4);
+        assertThat(host.live()).isEmpty();
+        assertThat(host.get(KIND).path("workloads")).isEmpty();
+    }
+}

@@ -1,0 +1,110 @@
+package io.moorage.cron.http;
+
+import io.moorage.api.TaskState;
+import io.moorage.cron.engine.CronEngine;
+import io.moorage.cron.engine.HistoryEntry;
+import io.moorage.cron.engine.Instance;
+import io.moorage.cron.engine.Job;
+import io.moorage.cron.model.JobName;
+import io.moorage.cron.result.Result;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.Workload;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/** Serves jobs as the workload kind {@code cron}. A stored job is ready; its runs do not change that. */
+public final class CronKind extends ForwardingKind {
+    private static final String ROOT = "/v1/scheduler/";
+    private static final String RUNS = "runs";
+
+    private final CronEngine engine;
+
+    public CronKind(CronEngine engine, Api api) {
+        super(api::handle);
+        this.engine = engine;
+    }
+
+    @Override
+    public Collection<String> ids() {
+        return engine.state().jobs().stream().map(job -> job.name().value()).toList();
+    }
+
+    @Override
+    public Optional<Workload> summary(Turn turn, String id) {
+        return job(id).map(this::summarize);
+    }
+
+    @Override
+    public Optional<Workload> find(Turn turn, String id) {
+        return job(id).map(job -> {
+            var workload = summarize(job)
+                    .message(String.join(" ", engine.explain(job, turn.now())))
+                    .definition(JobJson.write(job))
+                    .waiting(engine.waitingWork(job, turn.now()));
+            var running = engine.state().instances(job.name());
+            running.forEach(run -> workload.task(RUNS, run.taskId(), run.agentId(), state(run)));
+            if (running.isEmpty()) {
+                engine.state().history(job.name()).entries().stream()
+                        .filter(HistoryEntry.Ended.class::isInstance)
+                        .map(HistoryEntry.Ended.class::cast)
+                        .max(Comparator.comparing(HistoryEntry.Ended::endedAt))
+                        .ifPresent(run -> workload.task(RUNS, run.taskId(), run.agentId(), state(run)));
+            }
+            return workload;
+        });
+    }
+
+    @Override
+    public String readId(Cursor definition) {
+        return definition.requiredText("name", JobName.LENGTH_MAX);
+    }
+
+    @Override
+    public Runnable prepare(Change change, Cursor definition) {
+        var job = fields(definition);
+        forward(change, "POST", ROOT + "dry-run", Map.of(), JsonText.object().set("job", job));
+        return () -> forward(
+                change, "POST", ROOT + (job.path("parents").isEmpty() ? "iso8601" : "dependency"), Map.of(), job);
+    }
+
+    @Override
+    public void remove(Change change) {
+        forwardDelete(change, ROOT + "job/" + change.id());
+    }
+
+    private Workload summarize(Job job) {
+        int running = engine.state().instances(job.name()).size();
+        return new Workload(job.name().value(), job.definition().spec().claim().role())
+                .component(
+                        RUNS, running, running + engine.state().runs(job.name()).size())
+                .state(Workload.State.READY);
+    }
+
+    private Optional<Job> job(String id) {
+        return JobName.parse(id) instanceof Result.Ok<JobName> name
+                ? engine.state().job(name.value())
+                : Optional.empty();
+    }
+
+    private static TaskState state(Instance run) {
+        if (run.unreachableSince().isPresent()) {
+            return TaskState.TASK_UNREACHABLE;
+        }
+        return run.startedAt().isPresent() ? TaskState.TASK_RUNNING : TaskState.TASK_STAGING;
+    }
+
+    private static TaskState state(HistoryEntry.Ended run) {
+        return switch (run.outcome()) {
+            case SUCCEEDED -> TaskState.TASK_FINISHED;
+            case FAILED -> TaskState.TASK_FAILED;
+            case KILLED, TIMED_OUT -> TaskState.TASK_KILLED;
+            case LOST -> TaskState.TASK_LOST;
+        };
+    }
+}

@@ -1,0 +1,35 @@
+package io.moorage.cron;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.testkit.SchedulerHost;
+import org.junit.jupiter.api.Test;
+
+class CronKindTest {
+    private static final String KIND = "/moorage/v1/workloads/cron";
+    private static final String ONE = KIND + "/nightly";
+    private static final String DEFINITION =
+            "{'kind':'cron','name':'nightly','command':'work','schedule':'R/2026-01-01T00:00:01Z/P1D','cpus':1}";
+
+    @Test
+    void shouldRunAndRemoveThroughTheWorkloadApi() {
+        var host = new SchedulerHost(new CronSchedulerFactory(), 1);
+        host.addAgent("a", 4);
+        assertThat(host.request("POST", KIND + "?dryRun=true", DEFINITION.replace(":1}", ":-1}"))
+                        .status())
+                .isEqualTo(400);
+        assertThat(host.request("POST", KIND, DEFINITION).status()).isEqualTo(201);
+        host.settle(4);
+
+        assertThat(host.get(KIND).at("/workloads/0/state").asText()).isEqualTo("READY");
+        assertThat(host.get(ONE).at("/tasks/0/state").asText()).isEqualTo("TASK_RUNNING");
+        assertThat(host.request("PATCH", ONE, "{'count':2}").status()).isEqualTo(422);
+        host.settle(4);
+        assertThat(host.live()).hasSize(1);
+
+        assertThat(host.request("DELETE", ONE, "").status()).isEqualTo(200);
+        host.settle(4);
+        assertThat(host.live()).isEmpty();
+        assertThat(host.get(KIND).path("workloads")).isEmpty();
+    }
+}

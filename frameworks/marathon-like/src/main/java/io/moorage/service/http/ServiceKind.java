@@ -1,0 +1,132 @@
+package io.moorage.service.http;
+
+import io.moorage.api.TaskState;
+import io.moorage.service.engine.App;
+import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.model.AppId;
+import io.moorage.service.model.AppWriter;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+
+/** Serves apps as the workload kind {@code service}. */
+public final class ServiceKind extends ForwardingKind {
+    private static final String INSTANCES = "instances";
+    private static final int FAILED_AFTER_EXITS = 3;
+    private static final Duration EXIT_WINDOW = Duration.ofMinutes(5);
+
+    private final ServiceEngine engine;
+
+    public ServiceKind(ServiceEngine engine, Api api) {
+        super(api::handle);
+        this.engine = engine;
+    }
+
+    @Override
+    public Collection<String> ids() {
+        return engine.state().apps().stream().map(app -> app.id().value()).toList();
+    }
+
+    @Override
+    public Optional<Workload> summary(Turn turn, String id) {
+        return app(id).map(app -> summarize(app, turn.now()));
+    }
+
+    @Override
+    public Optional<Workload> find(Turn turn, String id) {
+        return app(id).map(app -> {
+            var workload = summarize(app, turn.now())
+                    .definition(AppWriter.write(app.definition()))
+                    .waiting(engine.waitingWork(app, turn.now()));
+            var instances = engine.state().instances(app.id());
+            for (var instance : instances) {
+                workload.task(
+                        INSTANCES, instance.taskId(), instance.agentId(), TaskState.valueOf(TaskJson.state(instance)));
+                if (instance.works()) {
+                    var place = instance.place();
+                    place.ports().forEach(port -> workload.endpoint(place.host(), place.ip() + ":" + port));
+                }
+            }
+            if (instances.isEmpty()) {
+                engine.state().history(app.id()).exits().stream()
+                        .findFirst()
+                        .ifPresent(exit -> workload.task(INSTANCES, exit.taskId(), exit.agentId(), exit.state()));
+            }
+            return workload;
+        });
+    }
+
+    @Override
+    public String readId(Cursor definition) {
+        return absolute(definition.requiredText("id", AppId.LENGTH_MAX));
+    }
+
+    @Override
+    public Runnable prepare(Change change, Cursor definition) {
+        var app = fields(definition).put("id", change.id());
+        var flags =
+                Map.of("force", change.force(), "partialUpdate", !change.call().flag("replace", false));
+        forward(change, "POST", "/v2/dry-run", flags, app);
+        return () -> forward(change, "PUT", path(change), flags, app);
+    }
+
+    @Override
+    public void scale(Change change, String component, int count) {
+        forward(
+                change,
+                "PATCH",
+                path(change),
+                Map.of("force", change.force()),
+                JsonText.object().put(INSTANCES, count));
+    }
+
+    @Override
+    public void remove(Change change) {
+        forwardDelete(change, path(change));
+    }
+
+    private Workload summarize(App app, Instant now) {
+        var instances = engine.state().instances(app.id());
+        int ready = (int) instances.stream().filter(Instance::works).count();
+        var workload = new Workload(app.id().value(), app.definition().roles().role())
+                .scalableComponent(INSTANCES, ready, app.definition().instances());
+        if (ready == app.definition().instances()
+                && engine.state().deploymentsOf(app.id()).isEmpty()) {
+            return workload;
+        }
+        var exits = engine.state().history(app.id()).exits().stream()
+                .filter(exit -> exit.version().equals(app.version())
+                        && exit.at().plus(EXIT_WINDOW).isAfter(now))
+                .toList();
+        if (exits.size() >= FAILED_AFTER_EXITS) {
+            return workload.state(Workload.State.FAILED)
+                    .message(exits.getFirst().sentence());
+        }
+        long outdated = instances.stream()
+                .filter(instance -> !instance.configVersion().equals(app.configVersion()))
+                .count();
+        return workload.state(instances.isEmpty() ? Workload.State.WAITING : Workload.State.STARTING)
+                .message(outdated == 0 ? "" : outdated + " left to replace");
+    }
+
+    private Optional<App> app(String id) {
+        return AppId.parse(absolute(id)).flatMap(engine.state()::app);
+    }
+
+    private static String path(Change change) {
+        return "/v2/apps" + absolute(change.id());
+    }
+
+    private static String absolute(String id) {
+        return id.startsWith("/") ? id : "/" + id;
+    }
+}
