@@ -70,7 +70,7 @@ class WorkloadVerbsTest {
     @Test
     void shouldApplyEveryCommand() {
         master.answer("GET /moorage/v1/tasks/f/t1/file", 200, "text/plain", "hello\n")
-                .answer("PATCH " + KIND + "/demo", 200, "{\"component\":\"worker\"}")
+                .answer("POST " + KIND + "/demo", 200, "{\"component\":\"worker\"}")
                 .answer("DELETE " + KIND + "/demo", 200, "{}");
 
         assertThat(terminal.run("ps").output()).contains("/web").containsPattern("demo +crew +ready +worker 2/2");

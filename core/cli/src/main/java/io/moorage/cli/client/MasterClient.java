@@ -78,10 +78,6 @@ public final class MasterClient {
         return ask("PUT", path, Optional.of(body));
     }
 
-    public Answer patch(String path, JsonNode body) {
-        return ask("PATCH", path, Optional.of(body));
-    }
-
     public Answer delete(String path) {
         return ask("DELETE", path, Optional.empty());
     }

@@ -119,7 +119,7 @@ public record KindClient(MasterClient master, String name, String plugin, String
     public JsonNode scale(String id, Optional<String> component, int count, boolean force) {
         var body = Json.object().put("count", count);
         component.ifPresent(value -> body.put("component", value));
-        return changed(master.patch(path(id) + "?force=" + force, body), "scale", id);
+        return changed(master.post(path(id) + "?force=" + force, Optional.of(body)), "scale", id);
     }
 
     public JsonNode remove(String id, boolean purge) {

@@ -69,12 +69,13 @@ public final class KindRoutes {
         var change = new Change(turn, id, workload.role(), call);
         return switch (call.method()) {
             case "GET", "HEAD" -> Answer.json(200, workload.toJson(call.resource()));
-            case "PATCH" -> scale(change, workload.scalable());
+            // The JDK's HttpURLConnection cannot send PATCH.
+            case "PATCH", "POST" -> scale(change, workload.scalable());
             case "DELETE" -> {
                 kind.remove(change);
                 yield Answer.json(200, result(id));
             }
-            default -> Answer.message(405, "Use GET, PATCH or DELETE.");
+            default -> Answer.message(405, "Use GET, PATCH, POST or DELETE.");
         };
     }
 
