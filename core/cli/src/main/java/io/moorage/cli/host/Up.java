@@ -183,6 +183,9 @@ public final class Up implements AutoCloseable {
             throw notReady(String.valueOf(ended.getMessage()));
         } catch (TimeoutException slow) {
             Answer answer = client().get("/moorage/v1/ready");
+            if (configuredPluginFailed()) {
+                throw notReady(answer.reason());
+            }
             throw notReady("Status after %s: %s"
                     .formatted(Words.duration(READY_MAX.plus(files.loadAllowance())), answer.reason()));
         }
