@@ -61,8 +61,11 @@ final class RaftSettings {
                 properties, millis(config.alone() ? ALONE_ELECTION_MILLIS_MIN : ELECTION_MILLIS_MIN / 2));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, millis(config.alone() ? ALONE_ELECTION_MILLIS_MAX : ELECTION_MILLIS_MIN));
-        // The default of 10 s leaves the cluster without a leader if the one that stepped down has the longest log.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(ELECTION_MILLIS_MIN));
+        if (!config.alone()) {
+            // The default of 10 s leaves the cluster without a leader if the one that stepped down has the longest log.
+            // Ratis also steps down after a JVM pause of this length, so it must not be shorter.
+            RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(ELECTION_MILLIS_MAX));
+        }
         // A new member does not respond while it loads a large snapshot.
         RaftServerConfigKeys.setStagingTimeout(properties, millis(30_000));
         // The default waits 5 s after some failures, which a restarted follower then lags behind.

@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Signals the leader of three master processes, then creates an app through a standby. Measures from the signal until the app
- * is acknowledged, and until its command runs.
+ * Signals the leader of three master processes, then sets a weight and creates an app through a standby. Measures
+ * from the signal until each is acknowledged, and until the app's command runs.
  */
 record FailoverBenchmark(LocalMasters masters, Report report) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -28,13 +28,15 @@ record FailoverBenchmark(LocalMasters masters, Report report) {
     void measure(int count, Duration busy) throws IOException, InterruptedException {
         for (var signal : List.of("KILL", "TERM", "STOP")) {
             var writes = new Figures();
+            var apps = new Figures();
             var launches = new Figures();
             for (int round = 1; round <= count; round++) {
-                failOver(signal, writes, launches);
+                failOver(signal, writes, apps, launches);
                 report.progress("SIG" + signal, round, count);
             }
             var field = signal.toLowerCase(Locale.ROOT);
             report.latency(field + "FirstWrite", "SIG%s: first write".formatted(signal), writes);
+            report.latency(field + "FirstApp", "SIG%s: first app write".formatted(signal), apps);
             report.latency(field + "FirstLaunch", "SIG%s: first launch".formatted(signal), launches);
         }
         if (busy.isPositive()) {
@@ -42,7 +44,8 @@ record FailoverBenchmark(LocalMasters masters, Report report) {
         }
     }
 
-    private void failOver(String signal, Figures writes, Figures launches) throws IOException, InterruptedException {
+    private void failOver(String signal, Figures writes, Figures apps, Figures launches)
+            throws IOException, InterruptedException {
         var clients = readyClients();
         var leader = clients.stream()
                 .filter(client -> !client.get("/moorage/v1/ready").json().has("leader"))

@@ -75,7 +75,8 @@ final class LeaderWatch {
                     if (watch.generation() == generation) {
                         pending = request;
                     }
-                    return request.idleTimeout(RESPONSE_MILLIS)
+                    return request.exceptionHandler(reportedBelow -> {})
+                            .idleTimeout(RESPONSE_MILLIS)
                             .send()
                             .expecting(HttpResponseExpectation.SC_SUCCESS)
                             .compose(HttpClientResponse::body);
