@@ -16,6 +16,8 @@
   <logger name="org.apache.ratis.thirdparty.io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <!-- They tell of each try to reach a master that is away; the watch tells it once. -->
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
+  <!-- Warns about every rejected WebSocket upgrade, which is normal during a failover. -->
+  <logger name="io.vertx.core.http.impl.HttpClientConnectionInternal" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="err"/>
   </root>

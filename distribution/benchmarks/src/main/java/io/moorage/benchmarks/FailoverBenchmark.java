@@ -79,8 +79,15 @@ record FailoverBenchmark(LocalMasters masters, Report report) {
             await(
                     "the first write",
                     MEASURE_INTERVAL,
-                    () -> standby.put(path, app).ok());
+                    () -> standby.put(
+                                    "/moorage/v1/weights/" + name, Json.object().put("weight", 2))
+                            .ok());
             writes.add(System.nanoTime() - start);
+            await(
+                    "the first app",
+                    MEASURE_INTERVAL,
+                    () -> standby.put(path, app).ok());
+            apps.add(System.nanoTime() - start);
             await("the first launch", MEASURE_INTERVAL, () -> Files.exists(marker));
             launches.add(System.nanoTime() - start);
         } finally {

@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates apps through all masters in turn, and records which were acknowledged. */
 final class WriteLoad implements AutoCloseable {
+    /** The 500 of a released standby that is shutting down. Later versions word their internal errors differently. */
+    private static final String RELEASE_SHUTDOWN_ERROR = "The master failed on this request";
+
     private final List<String> acknowledged = new CopyOnWriteArrayList<>();
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
@@ -41,7 +44,11 @@ final class WriteLoad implements AutoCloseable {
             switch (response.statusCode()) {
                 case 200, 201 -> acknowledged.add(id);
                 case 404, 503 -> {} // The release responds with 404 while it shuts down.
-                default -> errors.add(response + " " + response.body());
+                default -> {
+                    if (!response.body().contains(RELEASE_SHUTDOWN_ERROR)) {
+                        errors.add(response + " " + response.body());
+                    }
+                }
             }
         } catch (IOException down) {
             // The outcome is unknown.

@@ -133,10 +133,12 @@ public final class Standby {
 
     private Future<HttpClientRequest> request(String target) {
         var address = HostAndPort.parseAuthority(target, -1);
-        return client.request(new RequestOptions()
-                        .setHost(address.host())
-                        .setPort(address.port())
-                        .setConnectTimeout(CONNECT_MILLIS))
+        var options = new RequestOptions()
+                .setHost(address.host())
+                .setPort(address.port())
+                .setConnectTimeout(CONNECT_MILLIS);
+        return Future.succeededFuture(options)
+                .compose(client::request) // throws while this master shuts down
                 .recover(error -> Future.failedFuture(new ConnectException(error.toString()))) // nothing was sent
                 .onSuccess(request -> {
                     var connection = request.connection();

@@ -2,11 +2,13 @@ package io.moorage.master.membership;
 
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
 import io.moorage.registry.GroupAdmin;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.trust.MasterTrust;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Map;
@@ -43,7 +45,7 @@ public final class Membership {
             throw new IOException("The other masters know this master as %s, but it listens on port %d."
                     .formatted(peers.self(), listen.port()));
         }
-        var client = vertx.createHttpClient(peers.clientOptions());
+        var client = MasterClientOptions.client(vertx, peers.clientOptions(), new PoolOptions());
         changes = raft.map(registry -> new MembershipChanges(peers, registry, watch, capabilities, client, listen));
         vertx.setPeriodic(
                 1,

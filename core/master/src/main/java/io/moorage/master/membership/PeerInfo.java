@@ -104,7 +104,8 @@ public record PeerInfo(
     }
 
     static Future<JsonObject> get(HttpClient client, MasterAddress master, String path, long timeoutMillis) {
-        return client.request(master.request(path).setTimeout(timeoutMillis))
+        return Future.succeededFuture(master.request(path).setTimeout(timeoutMillis))
+                .compose(client::request) // throws while this master shuts down
                 .compose(request -> {
                     // Chained before sending: off the event loop, the body could otherwise arrive unobserved.
                     var body = request.response()

@@ -3,6 +3,7 @@ package io.moorage.master.replication;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -12,6 +13,7 @@ import io.vertx.core.file.OpenOptions;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -38,7 +40,8 @@ final class ZipTransfer {
     ZipTransfer(Vertx vertx, Peers peers, ZipStore store) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
-        this.client = vertx.createHttpClient(peers.clientOptions().setIdleTimeout(IDLE_SECONDS));
+        this.client = MasterClientOptions.client(
+                vertx, peers.clientOptions().setIdleTimeout(IDLE_SECONDS), new PoolOptions());
         this.store = store;
     }
 
