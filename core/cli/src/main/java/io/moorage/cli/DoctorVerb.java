@@ -12,6 +12,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.HostVersion;
 import io.moorage.cli.plugin.PluginTables;
 import io.moorage.cli.text.Words;
+import io.moorage.engine.state.RestoreHold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,6 +72,9 @@ final class DoctorVerb extends AskingVerb {
             good("ready", "leader elected, registry recovered, plugins running.");
         } else {
             bad("ready", missing(ready));
+        }
+        if (RestoreVerb.isHeld(master)) {
+            bad("restore", RestoreHold.MESSAGE);
         }
         masters(Json.elements(master.get("/moorage/v1/masters").json().path("masters")));
         agents(Json.elements(master.get("/moorage/v1/state?partial=true").json().path("agents")));

@@ -154,6 +154,8 @@ public final class Moor {
         verbs.put("priority", PriorityVerb::new);
         verbs.put("token", TokenVerb::new);
         verbs.put("cluster", ClusterVerb::new);
+        verbs.put("backup", BackupVerb::new);
+        verbs.put("restore", RestoreVerb::new);
         verbs.put("doctor", DoctorVerb::new);
         verbs.put("up", UpVerb::new);
         verbs.put("down", DownVerb::new);

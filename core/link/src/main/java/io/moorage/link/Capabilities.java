@@ -21,6 +21,7 @@ public final class Capabilities {
             "health-checks",
             "membership",
             "plugin-settings",
+            "restore",
             "networks",
             "task-groups"));
 

@@ -31,6 +31,9 @@ import java.util.Optional;
  * </pre>
  */
 final class DataDirectory implements AutoCloseable {
+    /** The subdirectory that exists while a backup is being restored. */
+    static final String RESTORING = "restoring";
+
     private final Path dir;
     private final FileChannel pid;
     private final List<HeldPort> ports = new ArrayList<>();
@@ -43,6 +46,11 @@ final class DataDirectory implements AutoCloseable {
     }
 
     static DataDirectory open(Path dir) throws IOException {
+        if (Files.exists(dir.resolve(RESTORING))) {
+            throw new IOException(
+                    "The restore into '%s' has not finished. If it was interrupted, empty the directory and restore again."
+                            .formatted(dir));
+        }
         // Secrets of apps are in it, and tasks of other users run on this host, too.
         Files.setPosixFilePermissions(
                 Files.createDirectories(dir.resolve("registry")), PosixFilePermissions.fromString("rwx------"));

@@ -19,6 +19,7 @@ import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.http.AuditLog;
+import io.moorage.master.http.BackupRoutes;
 import io.moorage.master.http.ForeignNames;
 import io.moorage.master.http.HttpEndpoint;
 import io.moorage.master.http.LeaderRoute;
@@ -354,6 +355,7 @@ public final class Master implements AutoCloseable {
         var frameworks = new SchedulerRoutes(vertx, loop, tickets, streams, authority, auditLog, chronicle);
         var router = NativeRoutes.router(vertx, parts, frameworks::mount);
         new MembershipRoutes(membership, loop, authority).mount(router);
+        new BackupRoutes(parts, data.plugins()).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);
         if (trust.isPresent()) {
             var replication = new PluginReplication(

@@ -1,6 +1,7 @@
 package io.moorage.registry;
 
 import io.moorage.api.ClusterId;
+import io.moorage.api.ClusterLineage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,6 +43,11 @@ final class ClusterIdFile {
 
     private ClusterId agreeing(ClusterId stored, Optional<ClusterId> configured) throws IOException {
         if (configured.isPresent() && !configured.get().equals(stored)) {
+            if (ClusterLineage.restoredAt(stored).isPresent()) {
+                throw new IOException(
+                        "'%s' was restored from a backup. Start this master without --masters, then add others with 'moor masters add'."
+                                .formatted(dir));
+            }
             throw new IOException(
                     "This master is configured for cluster '%s', but according to '%s' its registry belongs to cluster '%s'. Correct the configuration, or use an empty data directory."
                             .formatted(configured.get().value(), file, stored.value()));

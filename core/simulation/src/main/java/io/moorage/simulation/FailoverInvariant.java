@@ -34,6 +34,13 @@ final class FailoverInvariant {
         recordsStates = true;
     }
 
+    /** Starts over for a restored cluster. */
+    void reset() {
+        states.clear();
+        lastRead = ClusterState.EMPTY;
+        newestTerm = 0;
+    }
+
     void seed(Bug bug) {
         servesIncomplete |= bug == Bug.SERVES_INCOMPLETE_STATE;
     }

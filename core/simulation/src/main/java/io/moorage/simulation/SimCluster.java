@@ -2,6 +2,7 @@ package io.moorage.simulation;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
+import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
@@ -75,10 +76,14 @@ public final class SimCluster {
 
     /** A cluster of that many masters; they share a grid after {@link #withFollower}. */
     public SimCluster(long seed, int agentCount, int masterCount) {
+        this(seed, agentCount, masterCount, new ClusterId("sim"));
+    }
+
+    SimCluster(long seed, int agentCount, int masterCount, ClusterId id) {
         world = new SimWorld(seed);
         network = new SimNetwork(world);
         masters = new SimMasters(
-                world, EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER), masterCount, agents);
+                world, EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER), masterCount, agents, id);
         for (int i = 0; i < agentCount; i++) {
             addAgent(
                     new AgentInfo(

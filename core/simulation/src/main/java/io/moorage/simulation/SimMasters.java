@@ -15,13 +15,14 @@ final class SimMasters {
     private final List<SimMaster> all = new ArrayList<>();
     private final EndInvariant ends = new EndInvariant();
     private final FailoverInvariant invariant;
+    private final SimRegistry.Disk disk;
     private Optional<SimGrid> grid = Optional.empty();
     private int current;
 
-    SimMasters(SimWorld world, EngineConfig config, int count, List<SimAgent> agents) {
+    SimMasters(SimWorld world, EngineConfig config, int count, List<SimAgent> agents, ClusterId id) {
         this.world = world;
         invariant = new FailoverInvariant(world, agents);
-        var disk = new SimRegistry.Disk(new ClusterId("sim"), count);
+        disk = new SimRegistry.Disk(id, count);
         for (int i = 0; i < count; i++) {
             all.add(new SimMaster(world, config, disk, this));
         }
@@ -47,6 +48,14 @@ final class SimMasters {
     void elected(SimMaster leader) {
         current = all.indexOf(leader);
         standbys().forEach(other -> other.links().close());
+    }
+
+    /** Destroys every master's disk and starts the masters from a backup, with terms counted from the beginning. */
+    void restore(ClusterId id, List<byte[]> backup) {
+        all.forEach(SimMaster::kill);
+        disk.replace(id, backup);
+        invariant.reset();
+        all.forEach(SimMaster::boot);
     }
 
     void share(SimGrid shared) {

@@ -24,9 +24,9 @@ import java.util.Optional;
 public final class SimRegistry implements Registry {
     /** What outlives the process. */
     public static final class Disk {
-        private final SimLog<Entry> log = new SimLog<>();
+        private SimLog<Entry> log = new SimLog<>();
         private long term;
-        private final ClusterId clusterId;
+        private ClusterId clusterId;
 
         private final int members;
         private final List<SimRegistry> reachable = new ArrayList<>();
@@ -42,6 +42,14 @@ public final class SimRegistry implements Registry {
 
         public void losePower(SimWorld world) {
             log.losePower(world);
+        }
+
+        void replace(ClusterId id, List<byte[]> commands) {
+            clusterId = id;
+            term = 1;
+            log = new SimLog<>();
+            commands.forEach(command -> log.append(new Entry(term, command)));
+            log.sync();
         }
 
         int entries() {

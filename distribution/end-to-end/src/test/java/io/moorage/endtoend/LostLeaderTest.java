@@ -72,7 +72,7 @@ class LostLeaderTest {
     }
 
     /** With a free port two above it, where the registry will listen. */
-    private static String freeAddress() throws IOException {
+    static String freeAddress() throws IOException {
         while (true) {
             try (var http = new ServerSocket(0);
                     var registry = new ServerSocket(http.getLocalPort() + 2)) {

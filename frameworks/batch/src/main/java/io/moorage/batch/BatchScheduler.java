@@ -27,6 +27,7 @@ final class BatchScheduler extends TurnScheduler {
     BatchScheduler(Start start, FrameworkInfo framework) {
         engine = new BatchEngine(StateLoader.load(start.state()), framework);
         api = new BatchKind(engine, new Api(engine));
+        engine.state().runIn(start.incarnation().epoch().clusterId());
         engine.state()
                 .setAside()
                 .forEach((key, why) -> LOG.log(

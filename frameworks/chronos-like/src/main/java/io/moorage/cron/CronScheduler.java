@@ -1,6 +1,7 @@
 package io.moorage.cron;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -29,6 +30,8 @@ final class CronScheduler extends TurnScheduler {
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter) {
         engine = new CronEngine(StateLoader.load(start.state(), start.now()), retryAfter, framework);
         api = new CronKind(engine, new Api(engine, start.config()));
+        ClusterLineage.restoredAt(start.incarnation().epoch().clusterId())
+                .ifPresent(engine.state()::restoredFromBackup);
         engine.state()
                 .quarantine()
                 .forEach((key, why) -> LOG.log(

@@ -2,6 +2,7 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
 import io.moorage.link.LinkProtocol;
@@ -99,7 +100,15 @@ final class Session {
     }
 
     private Optional<String> refusal(AgentImage image, Epoch epoch, ToAgent message) {
-        var own = image.clusterId().filter(id -> !id.equals(epoch.clusterId()));
+        if (image.epoch()
+                .filter(known -> ClusterLineage.succeeds(known.clusterId(), epoch.clusterId()))
+                .isPresent()) {
+            return Optional.of(
+                    "This master belongs to cluster '%s', which a later restore has replaced. Stop this master."
+                            .formatted(epoch.clusterId().value()));
+        }
+        var own = image.clusterId()
+                .filter(id -> !id.equals(epoch.clusterId()) && !ClusterLineage.succeeds(epoch.clusterId(), id));
         if (own.isPresent()) {
             return Optional.of(
                     "Agent '%s' belongs to cluster '%s', but this master belongs to cluster '%s'. Point the agent at its own masters, or start it with an empty data directory to join the other cluster."
@@ -188,6 +197,12 @@ final class Session {
             turn.note(sentence);
             close(turn, sentence);
             return false;
+        }
+        // Until now, the old cluster ID told a restored master to adopt this agent's volumes.
+        var cluster = turn.image().epoch().orElseThrow().clusterId();
+        if (!turn.image().clusterId().equals(Optional.of(cluster))) {
+            turn.journal(new JournalRecord.AgentNamed(message.agentId(), cluster));
+            turn.note("Joined the restored cluster '%s'.".formatted(cluster.value()));
         }
         phase = Phase.REGISTERED;
         corrections.forEach(correction -> send(turn, correction));

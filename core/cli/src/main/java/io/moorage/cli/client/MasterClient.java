@@ -26,6 +26,7 @@ import javax.net.ssl.SSLException;
 public final class MasterClient {
     private static final int CONNECT_MILLIS_MAX = 5_000;
     private static final int READ_MILLIS_MAX = 30_000;
+    private static final int DOWNLOAD_MILLIS_MAX = 300_000;
 
     private final MasterAddress address;
     private final String from;
@@ -121,10 +122,15 @@ public final class MasterClient {
         return bytes(open("GET", path, 0), path, what, remedy);
     }
 
+    /** Posts an empty request and streams the response, which the master may take minutes to prepare. */
+    public InputStream download(String path, String what, String remedy) {
+        return bytes(open("POST", path, DOWNLOAD_MILLIS_MAX), path, what, remedy);
+    }
+
     private InputStream bytes(HttpURLConnection connection, String path, String what, String remedy) {
         try {
             if (connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
-                answer("GET " + path, connection).orFail(what, remedy);
+                answer(connection.getRequestMethod() + " " + path, connection).orFail(what, remedy);
             }
             return connection.getInputStream();
         } catch (IOException broken) {

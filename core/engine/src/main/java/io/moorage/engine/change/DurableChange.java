@@ -222,4 +222,28 @@ public sealed interface DurableChange extends Change {
 
     @TypeName("TokenRevoked")
     record TokenRevoked(String id) implements DurableChange {}
+
+    /** Starts the hold of a restored cluster. {@code tasks} has a hash of each task that existed at the backup. */
+    @TypeName("RestoreStarted")
+    @Requires("restore")
+    record RestoreStarted(Instant backupTakenAt, List<Long> tasks) implements DurableChange {
+        public RestoreStarted {
+            tasks = List.copyOf(tasks);
+        }
+    }
+
+    /** An agent of a restored cluster reported state that differs from the backup. */
+    @TypeName("RestoreDifferenceFound")
+    @Requires("restore")
+    record RestoreDifferenceFound(AgentId agentId, String description) implements DurableChange {}
+
+    /** Workload definitions may be changed during the hold. */
+    @TypeName("RestoreEditsAllowed")
+    @Requires("restore")
+    record RestoreEditsAllowed(Instant at) implements DurableChange {}
+
+    /** Ends the hold. */
+    @TypeName("RestoreConfirmed")
+    @Requires("restore")
+    record RestoreConfirmed(Instant at) implements DurableChange {}
 }

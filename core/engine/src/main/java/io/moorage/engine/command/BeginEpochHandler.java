@@ -23,12 +23,16 @@ final class BeginEpochHandler implements Handler<BeginEpoch> {
             }
         }
         draft.change(new EpochStarted(command.epoch(), awaited));
+        restartFailoverTimeouts(view, draft, now);
+        return draft.build();
+    }
+
+    static void restartFailoverTimeouts(View view, Result.Draft draft, Instant now) {
         for (var framework : view.decided().frameworks().values()) {
-            if (framework.tornDownAt().isEmpty()) {
+            if (framework.tornDownAt().isEmpty() && !view.connected(framework.id())) {
                 draft.change(new FrameworkDisconnected(framework.id(), now.plus(timeToReturn(view, framework))));
             }
         }
-        return draft.build();
     }
 
     /**

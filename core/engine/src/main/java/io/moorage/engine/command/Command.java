@@ -256,4 +256,10 @@ public sealed interface Command {
         /** None, with a sentence about why. */
         record Failed(String reason) implements PlanAnswer {}
     }
+
+    /** An operator ends the hold of a restored cluster, with the code from the report that they reviewed. */
+    record ConfirmRestore(Ticket ticket, String code) implements Command {}
+
+    /** An operator allows changes to workload definitions during the hold. */
+    record AllowRestoreEdits(Ticket ticket) implements Command {}
 }

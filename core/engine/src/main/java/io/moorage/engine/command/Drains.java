@@ -19,7 +19,7 @@ final class Drains {
                         && live.executors().isEmpty());
         var drain =
                 view.decided().agent(id).filter(admitted -> admitted.draining()).flatMap(admitted -> admitted.drain());
-        if (agent.isEmpty() || drain.isEmpty()) {
+        if (agent.isEmpty() || drain.isEmpty() || view.decided().held()) {
             return Result.Outcome.NOTHING;
         }
         var draft = new Result.Draft();

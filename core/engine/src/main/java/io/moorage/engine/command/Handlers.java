@@ -84,6 +84,7 @@ public final class Handlers {
     private final StartMaintenanceHandler startMaintenance = new StartMaintenanceHandler();
     private final StopMaintenanceHandler stopMaintenance = new StopMaintenanceHandler();
     private final PassTimeHandler passTime = new PassTimeHandler();
+    private final HoldFilter hold = new HoldFilter();
     private final Handler<MakeOffers> offerCycle;
     private final Handler<PlanMade> planMade;
     private final Handler<Preempt> preempt;
@@ -108,10 +109,26 @@ public final class Handlers {
     }
 
     public void handle(Parts parts, Command command, Instant now) {
+        if (parts.view().decided().held()) {
+            HoldFilter.rejection(command)
+                    .ifPresentOrElse(parts::accept, () -> dispatch(hold.filter(parts), command, now));
+        } else {
+            dispatch(parts, command, now);
+        }
+    }
+
+    private void dispatch(Parts parts, Command command, Instant now) {
         var view = parts.view();
         switch (command) {
             case BeginEpoch c -> accept(parts, beginEpoch.handle(view, c, now));
-            case RegisterAgent c -> accept(parts, registerAgent.handle(view, c, now));
+            case RegisterAgent c -> {
+                if (RegisterAgentHandler.isSurvivor(view, c)) {
+                    parts.accept(SurvivorAdoption.of(view, c.register(), now));
+                }
+                accept(parts, registerAgent.handle(parts.view(), c, now));
+            }
+            case Command.ConfirmRestore c -> confirmRestore(parts, c, now);
+            case Command.AllowRestoreEdits c -> answer(parts, c.ticket(), RestoreHandler.allowEdits(view, now));
             case AgentLinkClosed c -> accept(parts, agentLinkClosed.handle(view, c, now));
             case AgentUpdates c -> accept(parts, agentUpdates.handle(view, c, now));
             case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
@@ -193,6 +210,16 @@ public final class Handlers {
             parts.accept(schedulerCall.handle(parts.view(), caller, call, now));
         }
         command.ticket().ifPresent(ticket -> answer(parts, ticket, Outcome.NOTHING));
+    }
+
+    private void confirmRestore(Parts parts, Command.ConfirmRestore command, Instant now) {
+        boolean held = parts.view().decided().held();
+        answer(parts, command.ticket(), RestoreHandler.confirm(parts.view(), command.code(), now));
+        if (held && !parts.view().decided().held()) {
+            parts.accept(RestoreHandler.resume(parts.view()));
+            parts.accept(hold.release());
+            parts.view().agents().forEach(agent -> settleDrain(parts, agent.id(), now));
+        }
     }
 
     private void startMaintenance(Parts parts, StartMaintenance command, Instant now) {

@@ -1,6 +1,7 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
@@ -21,6 +22,7 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.RestoreHold;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -44,7 +46,12 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
                         view.decided().agent(id).filter(AdmittedAgent::gone).isPresent());
         if (gone.isPresent()) {
             var sentence = MarkAgentGoneHandler.sentence(gone.get());
-            return refuse(command, new ToAgent.MarkedGone(sentence), sentence);
+            return refuse(
+                    command,
+                    view.decided().held()
+                            ? new ToAgent.Refused(RestoreHold.MESSAGE, false)
+                            : new ToAgent.MarkedGone(sentence),
+                    sentence);
         }
         var foreign = foreign(view, register).or(() -> impostor(view, command)).or(() -> misplaced(view, register));
         if (foreign.isPresent()) {
@@ -68,6 +75,8 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         var admitted = view.decided().agent(id).orElseThrow();
         if (admitted.standing() != Standing.ADMITTED) {
             draft.change(new AgentReadmitted(id, now));
+        }
+        if (admitted.standing() != Standing.ADMITTED || view.decided().held() || predatesRestore(view, register)) {
             tellOfReturned(view, draft, register, id, now);
         }
         view.agent(id).ifPresent(known -> replaceLink(view, draft, known, listed, now));
@@ -142,13 +151,36 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         return listed;
     }
 
+    /** Whether an admissible agent registers for the first time since this cluster was restored from a backup. */
+    static boolean isSurvivor(View view, RegisterAgent command) {
+        var register = command.register();
+        return predatesRestore(view, register)
+                && register.agentId()
+                        .flatMap(view.decided()::agent)
+                        .filter(AdmittedAgent::gone)
+                        .isEmpty()
+                && impostor(view, command).or(() -> misplaced(view, register)).isEmpty();
+    }
+
+    private static boolean predatesRestore(View view, ToMaster.Register register) {
+        var cluster = view.epoch().clusterId();
+        return register.clusterId()
+                        .filter(own -> ClusterLineage.succeeds(cluster, own))
+                        .isPresent()
+                && register.agentId()
+                        .filter(id -> !id.value().startsWith(cluster.value()))
+                        .isPresent();
+    }
+
     private static Optional<String> foreign(View view, ToMaster.Register register) {
         var clusterId = view.epoch().clusterId();
         if (register.agentId().isEmpty()) {
             return Optional.empty();
         }
         var agentId = register.agentId().get();
-        if (register.clusterId().isPresent() && !register.clusterId().get().equals(clusterId)) {
+        if (register.clusterId().isPresent()
+                && !register.clusterId().get().equals(clusterId)
+                && !predatesRestore(view, register)) {
             return Optional.of(
                     ("Agent '%s' belongs to cluster '%s', but this master belongs to cluster '%s'. Start the agent "
                                     + "with an empty data directory to join this cluster, or point it at its own cluster's masters.")

@@ -1,5 +1,6 @@
 package io.moorage.engine.command;
 
+import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.DurableChange.FrameworkSubscribed;
@@ -42,6 +43,14 @@ final class SubscribePluginHandler implements Handler<SubscribePlugin> {
         var events = new ArrayList<SchedulerEvent>();
         events.add(new SchedulerEvent.Subscribed(id));
         events.addAll(OperationStatuses.unacknowledged(view, id));
+        if (view.decided().held()) {
+            // A scheduler cannot ask about tasks that are newer than its restored state.
+            view.live().framework(id).stream()
+                    .flatMap(framework -> framework.tasks().keySet().stream())
+                    .flatMap(task -> view.task(new TaskKey(id, task)).stream())
+                    .filter(task -> !task.latest().terminal())
+                    .forEach(task -> events.add(new SchedulerEvent.Update(Reconciliation.latest(task, now))));
+        }
         for (var agent : view.decided().agents().values()) {
             if (!view.live().awaited().containsKey(agent.id())) {
                 events.add(new SchedulerEvent.AgentRecovered(agent.id(), fate(agent)));

@@ -10,6 +10,7 @@ public enum RefusalCode {
     OPERATOR_FOREIGN_CLUSTER,
     OPERATOR_OVERCOMMITTED,
     OPERATOR_UPGRADE_REQUIRED,
+    OPERATOR_RESTORE_HOLD,
     /** Time: there is no room now. */
     CAPACITY_QUEUE_FULL
 }

@@ -27,7 +27,8 @@ public record Decided(
         PMap<PluginId, PluginState> plugins,
         PMap<Role, DecidedRole> roles,
         Maintenance maintenance,
-        PMap<String, IssuedToken> tokens) {
+        PMap<String, IssuedToken> tokens,
+        Optional<RestoreHold> hold) {
     /** Frameworks that are over and still known, the last ones; as many as Mesos' {@code --max_completed_frameworks}. */
     public static final int TORN_DOWN_MAX = 50;
 
@@ -43,7 +44,8 @@ public record Decided(
             HashTreePMap.empty(),
             HashTreePMap.empty(),
             Maintenance.NONE,
-            HashTreePMap.empty());
+            HashTreePMap.empty(),
+            Optional.empty());
 
     public Optional<AdmittedAgent> agent(AgentId id) {
         return Optional.ofNullable(agents.get(id));
@@ -68,7 +70,8 @@ public record Decided(
                 plugins,
                 roles,
                 maintenance,
-                tokens);
+                tokens,
+                hold);
     }
 
     Decided with(AdmittedAgent agent) {
@@ -81,7 +84,8 @@ public record Decided(
                 plugins,
                 roles,
                 maintenance,
-                tokens);
+                tokens,
+                hold);
     }
 
     Decided with(DecidedFramework framework) {
@@ -94,7 +98,8 @@ public record Decided(
                 plugins,
                 roles,
                 maintenance,
-                tokens);
+                tokens,
+                hold);
     }
 
     /** Of those that are over the longest ago are forgotten beyond the bound; their numbers are not given again. */
@@ -108,7 +113,16 @@ public record Decided(
                 .toList();
         var kept = frameworks.minusAll(over.subList(0, Math.max(0, over.size() - TORN_DOWN_MAX)));
         return new Decided(
-                nextAgentNumber, nextFrameworkNumber, agents, kept, killIntents, plugins, roles, maintenance, tokens);
+                nextAgentNumber,
+                nextFrameworkNumber,
+                agents,
+                kept,
+                killIntents,
+                plugins,
+                roles,
+                maintenance,
+                tokens,
+                hold);
     }
 
     /** Likewise of agents. One that is forgotten is refused all the same: nobody knows it. */
@@ -128,12 +142,22 @@ public record Decided(
                 plugins,
                 roles,
                 maintenance,
-                tokens);
+                tokens,
+                hold);
     }
 
     Decided withKillIntents(PMap<TaskKey, KillIntent> intents) {
         return new Decided(
-                nextAgentNumber, nextFrameworkNumber, agents, frameworks, intents, plugins, roles, maintenance, tokens);
+                nextAgentNumber,
+                nextFrameworkNumber,
+                agents,
+                frameworks,
+                intents,
+                plugins,
+                roles,
+                maintenance,
+                tokens,
+                hold);
     }
 
     /** One that has neither put anything nor a framework is not kept: it is the same as one never heard of. */
@@ -147,7 +171,8 @@ public record Decided(
                 plugin.equals(PluginState.EMPTY) ? plugins.minus(id) : plugins.plus(id, plugin),
                 roles,
                 maintenance,
-                tokens);
+                tokens,
+                hold);
     }
 
     public DecidedRole role(Role role) {
@@ -169,12 +194,22 @@ public record Decided(
                 plugins,
                 changed,
                 maintenance,
-                tokens);
+                tokens,
+                hold);
     }
 
     Decided with(Maintenance other) {
         return new Decided(
-                nextAgentNumber, nextFrameworkNumber, agents, frameworks, killIntents, plugins, roles, other, tokens);
+                nextAgentNumber,
+                nextFrameworkNumber,
+                agents,
+                frameworks,
+                killIntents,
+                plugins,
+                roles,
+                other,
+                tokens,
+                hold);
     }
 
     /** Those that have expired are forgotten with the next one that is issued. */
@@ -198,6 +233,26 @@ public record Decided(
                 plugins,
                 roles,
                 maintenance,
-                others);
+                others,
+                hold);
+    }
+
+    /** Whether the cluster was restored from a backup and waits for an operator's confirmation. */
+    public boolean held() {
+        return hold.isPresent();
+    }
+
+    Decided withHold(Optional<RestoreHold> changed) {
+        return new Decided(
+                nextAgentNumber,
+                nextFrameworkNumber,
+                agents,
+                frameworks,
+                killIntents,
+                plugins,
+                roles,
+                maintenance,
+                tokens,
+                changed);
     }
 }

@@ -120,6 +120,13 @@ public final class DecidedAppliers {
             case AgentTakenDown taken ->
                 agent(decided, taken.agentId(), agent -> agent.takenDown(taken.at(), taken.told()));
             case RolePrioritySet set -> decided.with(decided.role(set.role()).with(set.priority()));
+            case DurableChange.RestoreStarted started ->
+                decided.withHold(Optional.of(new RestoreHold(started, List.of(), Optional.empty())));
+            case DurableChange.RestoreDifferenceFound found ->
+                decided.withHold(decided.hold().map(hold -> hold.with(found)));
+            case DurableChange.RestoreEditsAllowed allowed ->
+                decided.withHold(decided.hold().map(hold -> hold.allowingEdits(allowed.at())));
+            case DurableChange.RestoreConfirmed confirmed -> decided.withHold(Optional.empty());
             case TokenIssued issued -> decided.with(issued.token());
             case TokenRevoked revoked -> decided.withTokens(decided.tokens().minus(revoked.id()));
         };

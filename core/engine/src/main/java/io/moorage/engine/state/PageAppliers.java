@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -54,6 +55,7 @@ public final class PageAppliers {
             }
         });
         decided.roles().values().forEach(role -> add(pages, new StatePage.OfRole(role)));
+        decided.hold().ifPresent(hold -> add(pages, new StatePage.Hold(hold)));
         var maintenance = decided.maintenance();
         if (!maintenance.equals(Maintenance.NONE)) {
             add(pages, new StatePage.Planned(maintenance.schedule(), List.copyOf(maintenance.down())));
@@ -174,6 +176,8 @@ public final class PageAppliers {
                 case StatePage.Entries some -> withEntries(state, some);
                 case StatePage.OfRole role -> new ClusterState(state.decided().with(role.role()), state.live());
                 case StatePage.Tokens tokens -> withTokens(state, tokens);
+                case StatePage.Hold held ->
+                    new ClusterState(state.decided().withHold(Optional.of(held.hold())), state.live());
                 case StatePage.Planned planned ->
                     new ClusterState(
                             state.decided()

@@ -74,7 +74,8 @@ public final class SightApplier {
                 HashTreePMap.empty(),
                 roles(),
                 sight.maintenance() ? all.maintenance() : Maintenance.NONE,
-                HashTreePMap.empty());
+                HashTreePMap.empty(),
+                all.hold().map(RestoreHold::withoutDetails));
     }
 
     private <T> PMap<FrameworkId, T> seen(PMap<FrameworkId, T> all) {

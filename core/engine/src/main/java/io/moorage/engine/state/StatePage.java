@@ -182,4 +182,13 @@ public sealed interface StatePage {
             return "maintenance";
         }
     }
+
+    /** The hold of a restored cluster. */
+    @TypeName("Hold")
+    record Hold(RestoreHold hold) implements StatePage {
+        @Override
+        public String name() {
+            return "hold";
+        }
+    }
 }

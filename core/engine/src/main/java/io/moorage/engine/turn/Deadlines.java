@@ -75,10 +75,12 @@ import io.moorage.engine.state.Decided;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What is due when. Follows from changes; entries whose reason is gone stay until their time and are then found to be void. */
@@ -88,6 +90,7 @@ final class Deadlines {
     private final Map<FrameworkId, Instant> newestFilterEnd = new HashMap<>();
     private final UnreachableAgents unreachable;
     private final OperationReminders operations;
+    private final Set<Deadline> postponed = new LinkedHashSet<>();
     private long order;
 
     private record Entry(Instant at, long order, Deadline deadline) implements Comparable<Entry> {
@@ -153,6 +156,13 @@ final class Deadlines {
             case MachinesBroughtUp c -> {}
             case AgentTakenDown down -> unreachable.remove(down.agentId());
             case RolePrioritySet c -> {}
+            case DurableChange.RestoreStarted c -> {}
+            case DurableChange.RestoreDifferenceFound c -> {}
+            case DurableChange.RestoreEditsAllowed c -> {}
+            case DurableChange.RestoreConfirmed confirmed -> {
+                postponed.forEach(deadline -> add(confirmed.at(), deadline));
+                postponed.clear();
+            }
             case TokenIssued c -> {}
             case TokenRevoked c -> {}
         }
@@ -225,6 +235,18 @@ final class Deadlines {
             due.add(entry.deadline());
             entries.poll();
         }
+        return due;
+    }
+
+    /** Like {@link #due}, but deadlines that give up an agent or a framework wait until the restore is confirmed. */
+    List<Deadline> dueDuringHold(Instant now) {
+        var due = due(now);
+        due.stream()
+                .filter(deadline -> deadline instanceof Deadline.AgentReturn
+                        || deadline instanceof Deadline.UnreachableAge
+                        || deadline instanceof Deadline.FrameworkReturn)
+                .forEach(postponed::add);
+        due.removeAll(postponed);
         return due;
     }
 }

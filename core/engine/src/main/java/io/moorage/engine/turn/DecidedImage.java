@@ -175,6 +175,7 @@ public final class DecidedImage implements CommittedImage {
                 .values()
                 .forEach(kill -> changes.add(new DurableChange.KillIntended(
                         kill.task(), kill.agentId(), kill.gracePeriod(), kill.preemption())));
+        decided.hold().ifPresent(hold -> changes.addAll(hold.changes()));
         changes.add(new DurableChange.NumbersGiven(decided.nextAgentNumber(), decided.nextFrameworkNumber()));
         return changes;
     }

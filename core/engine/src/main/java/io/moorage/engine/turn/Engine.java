@@ -146,7 +146,7 @@ final class Engine {
     }
 
     boolean offersDue(Instant now) {
-        return !outside.awaits(now) && (allocation.due() || outside.isLate(now));
+        return !state.decided().held() && !outside.awaits(now) && (allocation.due() || outside.isLate(now));
     }
 
     boolean offersWanted() {
@@ -159,21 +159,25 @@ final class Engine {
     }
 
     Optional<Turn> passTime(Instant now) {
-        var due = deadlines.due(now);
+        var due = state.decided().held() ? deadlines.dueDuringHold(now) : deadlines.due(now);
         return due.isEmpty() ? Optional.empty() : Optional.of(handle(new Command.PassTime(due), now));
     }
 
     /** Ends tasks for roles that have been starved for long enough, if it is time to look. */
     Optional<Turn> preempt(Instant now) {
-        return starved.nextLook()
+        return nextPreemption()
                 .filter(at -> !at.isAfter(now))
                 .map(at -> handle(new Command.Preempt(), now))
                 .filter(turn -> !turn.changes().isEmpty());
     }
 
+    private Optional<Instant> nextPreemption() {
+        return state.decided().held() ? Optional.empty() : starved.nextLook();
+    }
+
     Optional<Instant> nextDeadline() {
         var deadline = deadlines.next();
-        var look = starved.nextLook();
+        var look = nextPreemption();
         return look.isEmpty() || deadline.filter(at -> at.isBefore(look.get())).isPresent() ? deadline : look;
     }
 

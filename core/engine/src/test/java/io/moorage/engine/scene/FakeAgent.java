@@ -111,8 +111,8 @@ public final class FakeAgent {
     void hear(ToAgent message) {
         heard.add(message);
         switch (message) {
-            case ToAgent.Named named -> id = Optional.of(named.agentId());
-            case ToAgent.Registered registered -> {}
+            case ToAgent.Named named -> claims(named.agentId(), scene.epoch().clusterId());
+            case ToAgent.Registered registered -> cluster = scene.epoch().clusterId();
             case ToAgent.Converted said -> converted = said.converted();
             case ToAgent.Launch launch ->
                 launch.tasks()

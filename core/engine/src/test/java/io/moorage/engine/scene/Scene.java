@@ -61,6 +61,7 @@ public final class Scene {
 
     private Runnable beforeCycle = () -> {};
     private Instant now = BEGIN;
+    private ClusterId cluster = CLUSTER;
     private boolean lease = true;
     private boolean commits = true;
     private long sessions;
@@ -117,7 +118,7 @@ public final class Scene {
 
     private Leadership lead(long term) {
         return new Leadership(
-                new Epoch(CLUSTER, term),
+                new Epoch(cluster, term),
                 registry.image().decided(),
                 config,
                 allocators,
@@ -126,6 +127,14 @@ public final class Scene {
                 () -> lease,
                 this::release,
                 capabilities);
+    }
+
+    /** Fails over to a leader of another cluster, whose registry holds only these commands. */
+    public Scene replaceRegistry(ClusterId id, List<byte[]> commands) {
+        cluster = id;
+        registry.image().clear();
+        commands.forEach(command -> registry.image().apply(1, new Epoch(id, 1), command));
+        return takeOver();
     }
 
     /** Fails over to a leader that uses this gate. */

@@ -121,6 +121,9 @@ final class HostedPlugins {
     }
 
     private void remove(RoutingContext context) {
+        if (HoldGuard.rejects(context, loop)) {
+            return;
+        }
         answer(context, plugins.remove(new PluginId(context.pathParam("id"))));
     }
 

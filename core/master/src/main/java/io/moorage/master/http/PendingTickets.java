@@ -162,6 +162,7 @@ public final class PendingTickets {
             case CALLER_NOT_FOUND -> 404;
             case CALLER_INVALID -> 400;
             case CALLER_STALE, OPERATOR_FOREIGN_CLUSTER, OPERATOR_OVERCOMMITTED, OPERATOR_UPGRADE_REQUIRED -> 409;
+            case OPERATOR_RESTORE_HOLD -> 423;
             case CAPACITY_QUEUE_FULL -> 503;
         };
     }

@@ -68,6 +68,9 @@ final class PluginRoutes {
             Answers.later(request.response(), "This master is not the leader.");
             return;
         }
+        if (HoldGuard.rejectsEdit(context, loop)) {
+            return;
+        }
         BoundedBody.read(
                 vertx, request, Request.BODY_BYTES_MAX, body -> ask(context, path, query, body, answerer.get()));
     }

@@ -8,6 +8,7 @@ import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -69,13 +70,21 @@ public final class ReadBarrier {
 
     private void serve(RoutingContext context, Published published, Content content, Runnable read) {
         var unknown = content == Content.TASKS ? published.state().unknownAgents() : List.<AgentId>of();
-        if (unknown.isEmpty() || "true".equals(context.request().getParam("partial"))) {
+        if (unknown.isEmpty()
+                || overdueDuringHold(published.state())
+                || "true".equals(context.request().getParam("partial"))) {
             Visible.pin(context, published);
             read.run();
             Visible.unpin(context);
         } else {
             unavailable.accept(context, incomplete(published.state(), unknown));
         }
+    }
+
+    /** A hold marks no agent unreachable, so a dead agent would block reads until the confirmation. */
+    private static boolean overdueDuringHold(ClusterState state) {
+        return state.decided().held()
+                && state.live().awaited().values().stream().allMatch(Instant.now()::isAfter);
     }
 
     private static String incomplete(ClusterState state, List<AgentId> unknown) {

@@ -56,6 +56,10 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.MaintenanceScheduled c -> sight.maintenance();
             case DurableChange.MachinesTakenDown c -> sight.maintenance();
             case DurableChange.MachinesBroughtUp c -> sight.maintenance();
+            case DurableChange.RestoreStarted c -> false;
+            case DurableChange.RestoreDifferenceFound c -> false;
+            case DurableChange.RestoreEditsAllowed c -> true;
+            case DurableChange.RestoreConfirmed c -> true;
             case DurableChange.TokenIssued c -> false;
             case DurableChange.TokenRevoked c -> false;
         };

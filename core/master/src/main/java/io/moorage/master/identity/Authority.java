@@ -14,6 +14,7 @@ import io.moorage.wire.scheduler.Permissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What callers may, by access control lists and by what their token confines them to. Each command of an operator is judged here, however it came. */
 public final class Authority {
@@ -130,6 +131,15 @@ public final class Authority {
         return loop.published().state().decided().framework(id).map(DecidedFramework::info);
     }
 
+    /** Whether the caller may download all state and confirm a restore. */
+    public boolean managesBackups(Caller caller) {
+        return caller.owner()
+                || (!caller.readOnly()
+                        && seesAll(caller)
+                        && Stream.of(Action.MANAGE_PLUGIN, Action.MANAGE_TOKEN)
+                                .allMatch(action -> acls.allowAll(action, caller.principal())));
+    }
+
     /** Whether they may install, remove and restart plugins, or the named one. */
     public boolean manages(Caller caller, Optional<String> plugin) {
         return !caller.readOnly() && allows(caller, Action.MANAGE_PLUGIN, plugin);
@@ -193,6 +203,8 @@ public final class Authority {
                         || allows(caller, Action.UPDATE_MAINTENANCE_SCHEDULE, Optional.empty());
             case Command.StartMaintenance c -> allows(caller, Action.START_MAINTENANCE, Optional.empty());
             case Command.StopMaintenance c -> allows(caller, Action.STOP_MAINTENANCE, Optional.empty());
+            case Command.ConfirmRestore c -> managesBackups(caller);
+            case Command.AllowRestoreEdits c -> managesBackups(caller);
             case Command.IssueToken c ->
                 allows(caller, Action.MANAGE_TOKEN, Optional.of(c.token().principal()));
             case Command.RevokeToken c ->

@@ -263,6 +263,8 @@ public final class SchedulerRoutes {
         public void refused(RoutingContext request, RefusalCode code, String sentence) {
             if (code == RefusalCode.CALLER_STALE) {
                 refuse(request, 403, sentence);
+            } else if (code == RefusalCode.OPERATOR_RESTORE_HOLD) {
+                SchedulerRoutes.later(request, sentence);
             } else {
                 refuse(request, 400, "FrameworkInfo update is not valid: " + sentence);
             }

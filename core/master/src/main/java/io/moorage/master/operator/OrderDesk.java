@@ -78,7 +78,9 @@ public final class OrderDesk {
                     code == RefusalCode.CALLER_NOT_FOUND && !order.notFound().isEmpty();
             MesosAnswers.refuse(
                     request,
-                    order.refused().apply(code, loop.published().state()),
+                    code == RefusalCode.OPERATOR_RESTORE_HOLD
+                            ? 423
+                            : order.refused().apply(code, loop.published().state()),
                     unknown ? order.notFound() : sentence);
         }
 

@@ -1,5 +1,7 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.ClusterId;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
@@ -38,6 +40,7 @@ public final class BatchState {
     private final Set<String> touched = new TreeSet<>();
     private final RoleUse roles = new RoleUse();
     private long tasks;
+    private Optional<ClusterId> restoredCluster = Optional.empty();
 
     private record ChunkName(String jobId, int number) {}
 
@@ -151,6 +154,19 @@ public final class BatchState {
             }
         }
         return mayRun;
+    }
+
+    /** Sets the cluster in which this state is used, which may have been restored from a backup. */
+    public void runIn(ClusterId cluster) {
+        restoredCluster = ClusterLineage.restoredAt(cluster).map(at -> cluster);
+    }
+
+    /** Returns a launch number whose task ID has never been used. */
+    int nextLaunch(Job job, int ordinal) {
+        if (restoredCluster.isPresent() && job.retag(restoredCluster.get())) {
+            changedCourses.add(job.id());
+        }
+        return job.nextLaunch(ordinal);
     }
 
     void launched(Job job, LiveTask task) {

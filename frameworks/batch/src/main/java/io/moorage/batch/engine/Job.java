@@ -1,6 +1,7 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.workload.launch.Backoff;
@@ -12,11 +13,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,7 @@ public final class Job {
     private final JobDefinition definition;
     private final String tag;
     private final Instant createdAt;
+    private final NavigableMap<Integer, String> laterTags = new TreeMap<>();
     private final @Nullable OutcomeChunk[] chunks;
     private final BitSet waiting = new BitSet();
     private final int[] counts = new int[Outcome.Kind.values().length];
@@ -179,7 +184,35 @@ public final class Job {
     }
 
     TaskId taskId(int ordinal, int launch) {
-        return LiveTask.id(id(), tag, definition.work().range().index(ordinal), launch);
+        var later = laterTags.floorEntry(launch);
+        return LiveTask.id(
+                id(),
+                later == null ? tag : later.getValue(),
+                definition.work().range().index(ordinal),
+                launch);
+    }
+
+    int nextLaunch(int ordinal) {
+        return Math.max(launches(ordinal) + 1, laterTags.isEmpty() ? 1 : laterTags.lastKey());
+    }
+
+    /** The tags that replaced the original after restores from a backup, by the first launch number that uses each. */
+    NavigableMap<Integer, String> laterTags() {
+        return laterTags;
+    }
+
+    /** Gives future launches a tag of this cluster, because launches since the backup used the old one. False if they have it. */
+    boolean retag(ClusterId cluster) {
+        var next = HexFormat.of().toHexDigits((tag + cluster.value()).hashCode());
+        if (laterTags.containsValue(next)) {
+            return false;
+        }
+        int highest = IntStream.range(0, tasks())
+                .map(ordinal -> live(ordinal).map(LiveTask::launch).orElse(launches(ordinal)))
+                .max()
+                .orElse(0);
+        laterTags.put(Math.min(highest + 1, OutcomeChunk.LAUNCHES_MAX), next);
+        return true;
     }
 
     /** The next that waits, each in turn: one that is tried again comes after all others. */

@@ -50,6 +50,8 @@ final class StateCodec {
     static ObjectNode writeCourse(Job job) {
         var json = begin(VERSION).put("removing", job.removing());
         job.endedAt().ifPresent(at -> time(json, "endedAt", at));
+        job.laterTags()
+                .forEach((launch, tag) -> json.withObjectProperty("laterTags").put(launch.toString(), tag));
         var agents = json.putArray("agents");
         job.agents().forEach(agent -> agents.add(agent.value()));
         return json;
@@ -60,6 +62,8 @@ final class StateCodec {
                 .valueStream()
                 .map(agent -> new AgentId(agent.asText()))
                 .toList();
+        StoredJson.texts(json, "laterTags")
+                .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
         into.restore(json.path("removing").asBoolean(), optionalTime(json, "endedAt"), agents);
     }
 

@@ -63,7 +63,7 @@ final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
     @Override
     public TaskInfo launch(Job job, AgentOffer offer) {
         int ordinal = job.nextWaiting();
-        int launch = job.launches(ordinal) + 1;
+        int launch = state.nextLaunch(job, ordinal);
         var taskId = job.taskId(ordinal, launch);
         var location = work(job).place(offer);
         state.launched(

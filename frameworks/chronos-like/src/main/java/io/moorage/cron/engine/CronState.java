@@ -15,9 +15,11 @@ import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -56,10 +58,32 @@ public final class CronState {
     private Set<JobName> touchedJobs = new LinkedHashSet<>();
     private Set<TaskId> touchedInstances = new LinkedHashSet<>();
     private int runCount;
+    private Instant restoredAt = Instant.MIN;
+    private final Deque<Run> outdatedRuns = new ArrayDeque<>();
 
     /** In the order of their names; a copy. */
     public List<Job> jobs() {
         return jobs.values().stream().sorted(Comparator.comparing(Job::name)).toList();
+    }
+
+    /** Declares that this state came from a backup, and may lack launches up to the given time. */
+    public void restoredFromBackup(Instant at) {
+        restoredAt = at;
+        runs.values().stream()
+                .flatMap(some -> some.values().stream())
+                .filter(run -> !run.notBefore().isAfter(at))
+                .sorted(Run.ORDER)
+                .forEach(outdatedRuns::add);
+    }
+
+    /** The time of the last restore from a backup, or {@link Instant#MIN}. */
+    Instant restoredAt() {
+        return restoredAt;
+    }
+
+    /** Pending runs that may have been launched after the backup, and have yet to be cancelled. */
+    Deque<Run> outdatedRuns() {
+        return outdatedRuns;
     }
 
     int jobCount() {
@@ -151,7 +175,7 @@ public final class CronState {
         }
     }
 
-    private void putProgress(Job job) {
+    void putProgress(Job job) {
         writer.put(StateKey.progress(job.name()), () -> StateCodec.write(job.progress()));
     }
 

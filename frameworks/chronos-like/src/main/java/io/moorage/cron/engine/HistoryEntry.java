@@ -58,7 +58,8 @@ public sealed interface HistoryEntry {
                 "Several runs were overdue at once, for example after an outage. An earlier run took precedence because 'concurrent' is false."),
         DISABLED("The job was disabled."),
         TOO_MANY("The limit on pending and active runs was reached."),
-        CANCELLED("The run was cancelled before launch.");
+        CANCELLED("The run was cancelled before launch."),
+        RESTORED("The cluster was restored from a backup, so the run may already have happened.");
 
         private final String sentence;
 

@@ -22,6 +22,8 @@ final class Runs {
     /** Of all jobs, those that wait. */
     static final int WAITING_MAX = 100_000;
 
+    private static final int CANCELLED_PER_TURN_MAX = 200;
+
     private final CronState state;
     private final Duration retryAfter;
 
@@ -86,10 +88,35 @@ final class Runs {
         missed(run.job(), new Missed(run.due(), run.due(), 1, Reason.CANCELLED));
     }
 
+    /** Cancels some of the pending runs that came from a backup. */
+    void cancelOutdated() {
+        for (int count = 0;
+                count < CANCELLED_PER_TURN_MAX && !state.outdatedRuns().isEmpty();
+                count++) {
+            var run = state.outdatedRuns().remove();
+            if (state.runs(run.job()).contains(run)) {
+                state.cancel(run);
+                missed(run.job(), new Missed(run.due(), run.due(), 1, Reason.RESTORED));
+            }
+        }
+    }
+
     void ended(Turn turn, Instance instance, TaskStatus status) {
         state.remove(instance);
         var job = state.job(instance.run().job());
         if (job.isEmpty()) {
+            return;
+        }
+        if (status.uuid().isEmpty() && !instance.stagedAt().isAfter(state.restoredAt())) {
+            // The lost masters may have received the result, and run the retries and dependent jobs.
+            record(
+                    job.get(),
+                    instance,
+                    Outcome.LOST,
+                    Optional.empty(),
+                    "The result is unknown: the cluster was restored from a backup.",
+                    turn.now());
+            state.putProgress(job.get());
             return;
         }
         if (instance.stopping().isEmpty() && neverWas(instance, status)) {

@@ -63,6 +63,18 @@ final class Slots {
         var until = job.progress().decidedUntil();
         var late = turn.now().minus(max(scheduled.epsilon(), EPSILON_MIN)).minusMillis(1);
         var slot = scheduled.schedule().next(until);
+        var restoredAt = state.restoredAt();
+        if (slot.isPresent() && !slot.get().isAfter(restoredAt)) {
+            miss(
+                    job,
+                    slot.get(),
+                    restoredAt,
+                    scheduled.schedule().count(until, restoredAt, MISSED_COUNTED_MAX),
+                    Reason.RESTORED);
+            until = restoredAt;
+            cost += MISSED_COST;
+            slot = scheduled.schedule().next(until);
+        }
         if (slot.isPresent() && !slot.get().isAfter(late)) {
             miss(job, slot.get(), late, scheduled.schedule().count(until, late, MISSED_COUNTED_MAX), Reason.LATE);
             until = late;

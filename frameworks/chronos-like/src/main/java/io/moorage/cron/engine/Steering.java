@@ -64,7 +64,7 @@ final class Steering implements EventDispatcher.Planner {
             var demand =
                     state.job(ready.key().job()).map(job -> job.definition().demand());
             // Runs whose job cannot be read are left alone.
-            if (demand.isPresent()) {
+            if (demand.isPresent() && state.outdatedRuns().isEmpty()) {
                 wanted.add(ready);
                 if (!demand.equals(last)) { // most are alike, and there may be many
                     demands.add(demand.get());
@@ -86,7 +86,10 @@ final class Steering implements EventDispatcher.Planner {
 
     void settle(Turn turn) {
         reconciliation.settle(turn);
-        slots.decide(turn);
+        runs.cancelOutdated();
+        if (state.outdatedRuns().isEmpty()) {
+            slots.decide(turn);
+        }
         expire(turn);
         state.queue().ripen(turn.now());
         if (reconciliation.subscribed()) {
@@ -148,7 +151,7 @@ final class Steering implements EventDispatcher.Planner {
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo)
                 .orElse(Instant.MAX);
-        var reconcileAt = reconciliation.wakeAt(turn.now());
+        var reconcileAt = state.outdatedRuns().isEmpty() ? reconciliation.wakeAt(turn.now()) : turn.now();
         timer.wakeAt(turn, wakeAt.isBefore(reconcileAt) ? wakeAt : reconcileAt);
     }
 }

@@ -1,0 +1,41 @@
+package io.moorage.engine.turn;
+
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.RestoreHold;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Converts a state into registry commands that rebuild it in an empty registry and put it on hold. */
+public final class BackupCommands {
+    /** As many hashes as fit one command. Further tasks would be reported as newer than the backup. */
+    private static final int TASKS_MAX = 400_000;
+
+    private BackupCommands() {}
+
+    /** Returns the commands in order. They are encoded lazily, so that no second copy of the state is needed. */
+    public static Stream<byte[]> of(ClusterState state, Instant now, ChangeCodec codec) {
+        var tasks = state.agents().stream()
+                .flatMap(agent -> agent.tasks().keySet().stream())
+                .limit(TASKS_MAX)
+                .map(RestoreHold::hash)
+                .toList();
+        var changes = new ArrayList<>(DecidedImage.changesOf(state.decided()));
+        // A cluster on hold is still as old as the backup that it came from.
+        changes.add(
+                state.decided().hold().map(RestoreHold::start).orElse(new DurableChange.RestoreStarted(now, tasks)));
+        return SnapshotChunks.split(changes).stream().flatMap(chunk -> encode(chunk, codec));
+    }
+
+    /** Encodes the changes as one command, or as several if they are large. */
+    private static Stream<byte[]> encode(List<DurableChange> changes, ChangeCodec codec) {
+        var command = CommandFraming.join(List.of(codec.encode(changes)));
+        int half = changes.size() / 2;
+        return half == 0 || command.length <= Leadership.COMMAND_BYTES
+                ? Stream.of(command)
+                : Stream.concat(
+                        encode(changes.subList(0, half), codec), encode(changes.subList(half, changes.size()), codec));
+    }
+}

@@ -1,0 +1,117 @@
+package io.moorage.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.ClusterId;
+import io.moorage.master.backup.BackupManifest;
+import io.moorage.master.identity.Acls;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupTest {
+    private static final List<Integer> LIMITED_STATUSES = new ArrayList<>();
+
+    @TempDir
+    private static Path source;
+
+    private static byte[] backup;
+
+    @TempDir
+    private Path dir;
+
+    @BeforeAll
+    static void download() throws Exception {
+        try (var master = Asker.start(source, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            for (var limit : List.of("\"readOnly\":true", "\"roles\":[\"red\"]")) {
+                var issued = ops.ask(
+                        "POST", "/moorage/v1/tokens", "{\"principal\":\"ann\",\"ttlSeconds\":600,%s}".formatted(limit));
+                LIMITED_STATUSES.add(Asker.bearer(master, new JsonObject(issued.body()).getString("token"))
+                        .ask("POST", "/moorage/v1/backup", "")
+                        .statusCode());
+            }
+            backup = RunningMaster.HTTP
+                    .send(
+                            ops.request("POST", "/moorage/v1/backup", "").build(),
+                            HttpResponse.BodyHandlers.ofByteArray())
+                    .body();
+        }
+    }
+
+    private void restore(byte[] bytes, Path target) throws Exception {
+        DataRestore.restore(Files.write(dir.resolve("backup"), bytes), target, Instant.now());
+    }
+
+    @Test
+    void shouldDenyReadOnlyAndRoleConfinedTokens() {
+        assertThat(LIMITED_STATUSES).containsExactly(403, 403);
+    }
+
+    @Test
+    void shouldRestoreWithoutKeysAndRejectEditsUntilAllowed() throws Exception {
+        // given
+        var target = dir.resolve("data");
+
+        // when
+        restore(backup, target);
+
+        // then
+        assertThat(target.toFile().list()).containsExactlyInAnyOrder("plugins", "registry");
+        try (var master = Asker.start(target, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            assertThat(ops.ask("GET", "/moorage/v1/tokens", "").body()).contains("ann");
+            assertThat(ops.ask("GET", "/board/things", "").statusCode()).isEqualTo(200);
+            assertThat(ops.ask("POST", "/board/things", "{}").statusCode()).isEqualTo(423);
+            assertThat(ops.ask("POST", "/moorage/v1/restore/confirm", "").statusCode())
+                    .isEqualTo(409);
+            assertThat(ops.ask("POST", "/moorage/v1/restore/allow-edits", "").statusCode())
+                    .isEqualTo(200);
+            assertThat(ops.ask("POST", "/board/things", "{}").statusCode()).isEqualTo(200);
+            assertThat(ops.ask("DELETE", "/moorage/v1/plugins/board", "").statusCode())
+                    .isEqualTo(423);
+        }
+    }
+
+    @Test
+    void shouldRejectEveryChangedByteAndEveryTruncation() {
+        var target = dir.resolve("data");
+        for (int at = 0; at < backup.length; at++) {
+            var changed = backup.clone();
+            changed[at] ^= 1;
+            for (var damaged : List.of(changed, Arrays.copyOf(backup, at))) {
+                assertThatThrownBy(() -> restore(damaged, target), "byte %d", at)
+                        .hasMessageContaining("damaged");
+            }
+        }
+        assertThat(target).doesNotExist();
+    }
+
+    @Test
+    void shouldRejectADirectoryThatIsNotEmpty() {
+        assertThatThrownBy(() -> restore(backup, source)).hasMessageContaining("is not empty");
+    }
+
+    @Test
+    void shouldNotStartAfterAnInterruptedRestore() throws IOException {
+        Files.createDirectory(dir.resolve(DataDirectory.RESTORING));
+        assertThatThrownBy(() -> DataDirectory.open(dir)).hasMessageContaining("has not finished");
+    }
+
+    @Test
+    void shouldRejectABackupOfANewerVersion() {
+        var manifest =
+                new BackupManifest(1, new ClusterId("c"), Instant.EPOCH, List.of("future"), List.of(), List.of());
+        assertThatThrownBy(manifest::checkSupported).hasMessageContaining("newer version");
+    }
+}
