@@ -10,6 +10,7 @@ import { LoginPage, useAsked } from './login';
 import { Confirmation } from './pieces';
 import { PluginPage, type PluginTab } from './plugin-page';
 import { PluginsPage } from './plugins';
+import { RestoreBanner } from './restore';
 import { CreatePage, ServicesPage } from './services';
 import { ServicePage } from './service';
 import { TaskPage, TasksPage } from './tasks';
@@ -141,6 +142,7 @@ function Frame() {
         )}
       </header>
       <main id="main" tabIndex={-1} ref={main}>
+        {!asked && <RestoreBanner />}
         {asked ? <LoginPage then={begin} /> : <Page parts={parts} additions={additions} />}
       </main>
       <Confirmation />

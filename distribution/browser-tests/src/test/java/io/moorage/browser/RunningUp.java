@@ -120,6 +120,24 @@ final class RunningUp implements AutoCloseable {
         process = up();
     }
 
+    /** Backs up the cluster, replaces the master's data with that backup, and restarts. */
+    void restoreFromBackup() throws IOException, InterruptedException {
+        var backup = home.resolve("backup").toString();
+        assertThat(moor("backup", backup).waitFor()).as(this::output).isZero();
+        killHard();
+        Files.move(data.resolve("master"), home.resolve("lost"));
+        assertThat(moor("restore", backup, "--data", data.resolve("master").toString())
+                        .waitFor())
+                .as(this::output)
+                .isZero();
+        startAgain();
+    }
+
+    void confirmRestore() throws IOException {
+        var report = client.post("/moorage/v1/restore/report", Optional.empty()).json();
+        post("/moorage/v1/restore/confirm?code=" + report.path("code").asText(), "{}");
+    }
+
     void post(String app) throws IOException {
         post("/v2/apps", app);
     }

@@ -162,7 +162,7 @@ class BackupRestoreTest {
     private Path createVolume() throws IOException {
         awaitOutput("reserve A1 db disk:100");
         moor("volume create A1 db pgdata --size 50 --path data");
-        var volume = home.resolve("west/volumes/roles/db/pgdata");
+        var volume = home.resolve("west/work/volumes/roles/db/pgdata");
         return Files.writeString(
                 await("the volume exists", () -> Optional.of(volume).filter(Files::isDirectory))
                         .resolve("file"),
