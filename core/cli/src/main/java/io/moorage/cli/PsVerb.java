@@ -6,7 +6,6 @@ import io.moorage.cli.batch.Job;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.PlacedTask;
@@ -16,9 +15,9 @@ import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.KindClient;
 import io.moorage.cli.workload.WorkloadReport;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,17 +52,24 @@ final class PsVerb extends AskingVerb {
             return ExitCode.OK;
         }
         var services = new Services(master);
-        return tasks ? tasks(services) : all(services, new Batches(master).jobs());
+        return tasks ? tasks(services) : all(services);
     }
 
-    private ExitCode all(Services services, List<Job> jobs) {
-        var apps = services.apps();
+    private ExitCode all(Services services) {
+        var kinds = KindClient.all(services.master()).stream()
+                .filter(client -> !client.hasOwnOutput())
+                .toList();
+        var others =
+                kinds.stream().flatMap(client -> orWarn(client::list).stream()).toList();
+        var batches = new Batches(services.master());
+        // The caller may have access to nothing but a plugin's kind.
+        List<Job> jobs = others.isEmpty() ? batches.jobs() : orWarn(batches::jobs);
+        List<App> apps = others.isEmpty() ? services.apps() : orWarn(services::apps);
         var json = Json.object();
         var appsJson = json.putArray("apps");
         apps.forEach(app -> appsJson.add(app.json()));
         var jobsJson = json.putArray("jobs");
         jobs.forEach(job -> jobsJson.add(job.json()));
-        var others = otherKinds(services.master());
         answer(withWorkloads(json, others));
         if (apps.isEmpty() && jobs.isEmpty() && others.isEmpty()) {
             say("Nothing is running. Start a service or batch job with 'moor run FILE'.");
@@ -80,16 +86,13 @@ final class PsVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private List<WorkloadReport> otherKinds(MasterClient master) {
-        var workloads = new ArrayList<WorkloadReport>();
-        for (var client : KindClient.all(master)) {
-            try {
-                workloads.addAll(client.hasOwnOutput() ? List.of() : client.list());
-            } catch (FailedException failed) {
-                warn(failed.what() + " " + failed.why());
-            }
+    private <T> List<T> orWarn(Supplier<List<T>> listing) {
+        try {
+            return listing.get();
+        } catch (FailedException failed) {
+            warn(failed.what() + " " + failed.why());
+            return List.of();
         }
-        return workloads;
     }
 
     private static ObjectNode withWorkloads(ObjectNode json, List<WorkloadReport> workloads) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,16 @@ class WorkloadVerbsTest {
         assertThat(listed.output()).contains("/web");
         assertThat(listed.errors()).contains("kind 'crew'");
         assertThat(terminal.run("describe", "web").exitCode()).isZero();
+    }
+
+    @Test
+    void shouldWorkWithoutAccessToTheBundledFrameworks() {
+        for (var path : List.of("/v2/info", "/v2/apps", "/moorage/v1/batch")) {
+            master.answerNow("GET " + path, 403, "{}");
+        }
+
+        assertThat(terminal.run("ps").output()).contains("demo");
+        assertThat(terminal.run("describe", "demo").output()).startsWith("crew:demo: ready");
     }
 
     private String file(String kind) throws IOException {

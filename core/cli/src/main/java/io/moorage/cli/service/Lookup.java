@@ -41,15 +41,18 @@ public final class Lookup {
     }
 
     public Target find(String id) {
-        boolean serves = services.present();
+        var unavailable = new ArrayList<FailedException>();
+        var workloads = KindClient.search(services.master(), id, unavailable::add);
+        if (workloads.size() == 1 && id.startsWith(workloads.getFirst().kind().reference(""))) {
+            return new Target.AWorkload(workloads.getFirst());
+        }
+        boolean serves = workloads.isEmpty() ? services.present() : services.accessible();
         List<App> apps = serves ? services.apps() : List.of();
         List<Task> tasks = serves ? services.tasks() : List.of();
         var exact = new ArrayList<Target>();
         apps.stream().filter(app -> app.id().equals(absolute(id))).forEach(app -> exact.add(new Target.AnApp(app)));
         tasks.stream().filter(task -> task.id().equals(id)).forEach(task -> exact.add(new Target.ATask(task)));
-        var unavailable = new ArrayList<FailedException>();
-        KindClient.search(services.master(), id, unavailable::add)
-                .forEach(found -> exact.add(new Target.AWorkload(found)));
+        workloads.forEach(found -> exact.add(new Target.AWorkload(found)));
         others(id, !exact.isEmpty(), exact);
         if (!exact.isEmpty()) {
             return only(id, exact);
@@ -113,26 +116,23 @@ public final class Lookup {
         };
     }
 
-    /** The same where only an app makes sense. */
+    /** Returns the app, for a command that applies only to apps. */
     public static App app(Target target, String id, String verb) {
-        return switch (target) {
-            case Target.AnApp found -> found.app();
-            case Target.ATask found ->
-                throw FailedException.refused(
-                        "Cannot %s '%s'.".formatted(verb, id),
-                        "It is a task of app '%s', and %s applies only to apps."
-                                .formatted(found.task().appId(), verb),
-                        "Use 'moor %s %s' for the app, or 'moor kill %s' for this task."
-                                .formatted(
-                                        verb, found.task().appId(), found.task().name()));
-            case Target.AWorkload other -> throw noApp(id, verb, other);
-            case Target.AJob other -> throw noApp(id, verb, other);
-            case Target.ABatch other -> throw noApp(id, verb, other);
-            case Target.AnotherTask other -> throw noApp(id, verb, other);
-        };
+        if (target instanceof Target.AnApp found) {
+            return found.app();
+        }
+        throw noApp(id, verb, target);
     }
 
-    private static FailedException noApp(String id, String verb, Target target) {
+    public static FailedException noApp(String id, String verb, Target target) {
+        if (target instanceof Target.ATask found) {
+            return FailedException.refused(
+                    "Cannot %s '%s'.".formatted(verb, id),
+                    "It is a task of app '%s', and %s applies only to apps."
+                            .formatted(found.task().appId(), verb),
+                    "Use 'moor %s %s' for the app, or 'moor kill %s' for this task."
+                            .formatted(verb, found.task().appId(), found.task().name()));
+        }
         return FailedException.refused(
                 "Cannot %s '%s'.".formatted(verb, id),
                 "Expected an app, but found %s.".formatted(describe(target)),

@@ -6,6 +6,7 @@ import io.moorage.cli.client.DryRun;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,12 @@ public final class Services {
     /** Whether the master has a service framework. */
     boolean present() {
         return !master.get("/v2/info").notFound();
+    }
+
+    /** Returns false if the master has no service framework, or the caller may not use it. */
+    boolean accessible() {
+        var info = master.get("/v2/info");
+        return !info.notFound() && info.status() != HttpURLConnection.HTTP_FORBIDDEN;
     }
 
     public List<App> apps() {

@@ -1,0 +1,137 @@
+package io.moorage.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.service.App;
+import io.moorage.cli.service.Explanation.Exit;
+import io.moorage.cli.service.Services;
+import io.moorage.cli.service.Task;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.text.Words;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands for an app. */
+record AppCommands(Verb verb, Services services, App found) implements WorkloadCommands {
+    private static final int EXITS_SHOWN_MAX = 5;
+
+    @Override
+    public void describe() {
+        App app = services.app(found.id()).orElse(found);
+        List<Exit> exits = app.explanation().exits();
+        List<String> stderr =
+                exits.isEmpty() ? List.of() : sandbox(exits.getFirst()).tail("stderr", ERROR_LINES_MAX);
+        ObjectNode json = Json.object();
+        json.set("app", app.json());
+        json.put("state", app.state());
+        stderr.forEach(json.putArray("lastErrorLines")::add);
+        verb.answer(json);
+        verb.say("%s: %s, %d of %d running%s"
+                .formatted(
+                        app.id(),
+                        app.state(),
+                        app.running(),
+                        app.instances(),
+                        app.checked() ? ", %d healthy".formatted(app.healthy()) : ""));
+        verb.say("  command     " + command(app));
+        verb.say("  resources   %s per instance"
+                .formatted(TaskResources.of(app.json()).summary()));
+        verb.say("  changed     %s; instances replaced %s"
+                .formatted(Words.relative(app.version(), verb.now()), Words.relative(app.configVersion(), verb.now())));
+        app.explanation().sentences().stream().skip(1).forEach(sentence -> verb.say("  reason      " + sentence));
+        app.explanation().nextTryAt().ifPresent(at -> verb.say("  next retry  " + Words.relative(at, verb.now())));
+        tasks(app.tasks());
+        exits(exits, stderr);
+    }
+
+    @Override
+    public List<Sandbox> sandboxes() {
+        App app = services.app(found.id()).orElse(found);
+        List<Sandbox> sandboxes = app.tasks().stream()
+                .map(task -> new Sandbox(services.master(), services.frameworkId(), task.id(), Optional.empty()))
+                .toList();
+        if (!sandboxes.isEmpty()) {
+            return sandboxes;
+        }
+        return app.explanation().exits().stream()
+                .findFirst()
+                .map(exit -> List.of(sandbox(exit)))
+                .orElseThrow(() -> FailedException.refused(
+                        "No logs for '%s'.".formatted(app.id()),
+                        "The app has no running or finished tasks.",
+                        "Run 'moor explain %s' to see why it is waiting.".formatted(app.id())));
+    }
+
+    @Override
+    public void remove(boolean purge) {
+        Answer answer = services.remove(found.id())
+                .orFail(
+                        "Cannot remove '%s'.".formatted(found.id()),
+                        "Inspect the app with 'moor describe %s'.".formatted(found.id()));
+        verb.answer(answer.json());
+        int stopping = found.running() + found.staged();
+        verb.say("Removed %s%s."
+                .formatted(found.id(), stopping == 0 ? "" : "; stopping " + Words.count(stopping, "task")));
+    }
+
+    private Sandbox sandbox(Exit exit) {
+        return new Sandbox(services.master(), services.frameworkId(), exit.taskId(), Optional.of(exit.agentId()));
+    }
+
+    private void tasks(List<Task> tasks) {
+        if (tasks.isEmpty()) {
+            return;
+        }
+        var table = new Table("TASK", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
+        for (Task task : tasks) {
+            table.row(
+                    task.name(),
+                    task.state(),
+                    task.health(),
+                    task.host(),
+                    task.ports(),
+                    verb.ago(task.json().path("startedAt")));
+        }
+        verb.say("");
+        verb.say((Object) table);
+    }
+
+    private void exits(List<Exit> exits, List<String> stderr) {
+        if (exits.isEmpty()) {
+            return;
+        }
+        var table = new Table("EXITED", "TASK", "RESULT", "HOST", "MESSAGE");
+        exits.stream()
+                .limit(EXITS_SHOWN_MAX)
+                .forEach(exit -> table.row(
+                        Words.relative(exit.at(), verb.now()),
+                        Task.name(exit.taskId()),
+                        exit.how(),
+                        exit.host(),
+                        exit.message()));
+        verb.say("");
+        verb.say((Object) table);
+        if (!stderr.isEmpty()) {
+            verb.say("");
+            verb.say("Last lines of stderr from %s:"
+                    .formatted(Task.name(exits.getFirst().taskId())));
+            stderr.forEach(line -> verb.say("  " + line));
+        }
+    }
+
+    private static String command(App app) {
+        String image = app.json().path("container").path("docker").path("image").asText("");
+        String command = app.json().path("cmd").asText("");
+        if (command.isEmpty() || "null".equals(command)) {
+            command = String.join(
+                    " ",
+                    Json.elements(app.json().path("args")).stream()
+                            .map(argument -> argument.asText())
+                            .toList());
+        }
+        return image.isEmpty() ? command : command.isEmpty() ? image : "%s (in %s)".formatted(command, image);
+    }
+}

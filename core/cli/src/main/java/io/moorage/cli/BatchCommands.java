@@ -1,0 +1,52 @@
+package io.moorage.cli;
+
+import io.moorage.cli.batch.Batches;
+import io.moorage.cli.batch.Job;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.workload.KindClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands for a batch job. */
+record BatchCommands(Verb verb, MasterClient master, Job job) implements WorkloadCommands {
+    @Override
+    public void describe() {
+        verb.answer(job.json());
+        job.lines().forEach(verb::say);
+        verb.say("Resources per task: "
+                + TaskResources.of(job.json().path("definition")).summary());
+    }
+
+    @Override
+    public List<Sandbox> sandboxes() {
+        if (job.tasks() > LOG_TASKS_MAX) {
+            throw FailedException.refused(
+                    "'%s' has %d tasks, too many to show at once.".formatted(job.id(), job.tasks()),
+                    "The limit is %d tasks.".formatted(LOG_TASKS_MAX),
+                    "Show a single task with 'moor batch logs %s INDEX'.".formatted(job.id()));
+        }
+        var batches = new Batches(master);
+        var frameworkId = batches.frameworkId();
+        var sandboxes = new ArrayList<Sandbox>();
+        batches.results(
+                job.id(),
+                Optional.empty(),
+                page -> page.stream()
+                        .filter(result -> result.has("taskId") && result.has("agentId"))
+                        .map(result -> new Sandbox(
+                                master,
+                                frameworkId,
+                                result.path("taskId").asText(),
+                                Optional.of(result.path("agentId").asText())))
+                        .forEach(sandboxes::add));
+        return sandboxes;
+    }
+
+    @Override
+    public void remove(boolean purge) {
+        KindCommands.remove(verb, KindClient.named(master, "batch"), job.id(), purge);
+    }
+}

@@ -1,0 +1,35 @@
+package io.moorage.cli;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.cron.Job;
+import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.workload.KindClient;
+import java.util.List;
+import java.util.Optional;
+
+/** The commands for a cron job. */
+record CronCommands(Verb verb, MasterClient master, Job job) implements WorkloadCommands {
+    @Override
+    public void describe() {
+        verb.answer(job.json());
+        job.lines().forEach(verb::say);
+        verb.say("Resources per run: " + TaskResources.of(job.json()).summary());
+    }
+
+    @Override
+    public List<Sandbox> sandboxes() {
+        return job.newestRun()
+                .map(run -> new Sandbox(master, job.frameworkId(), run.taskId(), Optional.of(run.agentId())))
+                .map(List::of)
+                .orElseThrow(() -> FailedException.refused(
+                        "No logs for job '%s'.".formatted(job.name()),
+                        "The job has not run yet.",
+                        "See its next run with 'moor jobs %s'.".formatted(job.name())));
+    }
+
+    @Override
+    public void remove(boolean purge) {
+        KindCommands.remove(verb, KindClient.named(master, "cron"), job.name(), purge);
+    }
+}
