@@ -186,7 +186,9 @@ export function WorkloadPage({ kind, id }: { kind: Kind; id: string }) {
                 {[`${work.id}: ${work.waiting} waiting.`, ...work.sentences, work.nearestMiss?.sentence].join(' ')}
               </p>
             ))}
+          {workload.endpoints.length + workload.hints.length > 0 && <h2>Access</h2>}
           <Usage workload={workload} />
+          <h2>Components</h2>
           <Table title="Components" head={['Component', 'Ready', 'Actions']}>
             {workload.components.map((component) => (
               <tr key={component.name}>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import java.util.HashSet;
@@ -36,10 +37,7 @@ final class CommittedState {
         }
         long bytes = batch.calls().stream().mapToLong(CommittedState::bytes).sum();
         putBytes += bytes;
-        bytes += batch.calls().stream()
-                .mapToLong(
-                        call -> call instanceof SchedulerCall.Io io ? io.call().bytes() : 0)
-                .sum();
+        assertThat(batch.ioBytes()).as("bytes sent in one turn").isLessThanOrEqualTo(IoCall.BATCH_BYTES_MAX);
         assertThat(bytes).as("bytes put in one turn").isLessThanOrEqualTo(BATCH_PUT_BYTES_MAX);
         assertThat(batch.calls()).as("calls in one turn").hasSizeLessThanOrEqualTo(BATCH_CALLS_MAX);
         return put;

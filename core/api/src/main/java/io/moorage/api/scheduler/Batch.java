@@ -19,4 +19,12 @@ public record Batch(List<SchedulerCall> calls) {
     public static Batch of(SchedulerCall... calls) {
         return new Batch(List.of(calls));
     }
+
+    /** Returns the size that {@link IoCall#BATCH_BYTES_MAX} limits. */
+    public long ioBytes() {
+        return calls.stream()
+                .mapToLong(
+                        call -> call instanceof SchedulerCall.Io io ? io.call().bytes() : 0)
+                .sum();
+    }
 }

@@ -22,11 +22,15 @@ public sealed interface IoCall {
     /** The size limit of one stream write, and of the body of an outbound request or its response. */
     int BODY_BYTES_MAX = 1024 * 1024;
 
-    /** Returns the approximate size of this call, which counts toward the size limit of its batch. */
+    /** The limit on the {@link #bytes} of all calls in one batch. */
+    int BATCH_BYTES_MAX = 8 * 1024 * 1024;
+
+    /** Returns the approximate size of this call. */
     default long bytes() {
         return switch (this) {
             case OpenStream open -> open.headers().toString().length();
-            case WriteStream write -> write.data().length();
+            case WriteStream write ->
+                write.data().length() + 16L * write.streams().size();
             case CloseStream close -> 0;
             case SendHttp send ->
                 (long) send.body().length()

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.SchedulerCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,10 @@ final class GatheredBatch {
         if (calls > PluginHostConfig.BATCH_CALLS_MAX) {
             return Optional.of(
                     "The plugin's batch has %d calls (limit %d).".formatted(calls, PluginHostConfig.BATCH_CALLS_MAX));
+        }
+        if (batch.ioBytes() > IoCall.BATCH_BYTES_MAX) {
+            return Optional.of("The plugin's batch sends about %d bytes (limit %d)."
+                    .formatted(batch.ioBytes(), IoCall.BATCH_BYTES_MAX));
         }
         long bytes = bytes(batch);
         return bytes <= PluginHostConfig.BATCH_PUT_BYTES_MAX
@@ -77,7 +82,7 @@ final class GatheredBatch {
                 case SchedulerCall.MessageExecutor message -> 0;
                 case SchedulerCall.SetTimer setTimer -> 0;
                 case SchedulerCall.CancelTimer cancelTimer -> 0;
-                case SchedulerCall.Io io -> io.call().bytes();
+                case SchedulerCall.Io io -> 0;
                 case SchedulerCall.Respond respond -> 0;
             };
         }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Delete;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GatheredBatchTest {
@@ -36,5 +39,17 @@ class GatheredBatchTest {
         assertThat(GatheredBatch.problem(many)).isPresent();
         gathered.take();
         assertThat(gathered.hasRoom(half)).isTrue();
+    }
+
+    @Test
+    void shouldLimitSentBytesSeparatelyFromStoredBytes() {
+        SchedulerCall write =
+                new SchedulerCall.Io(new IoCall.WriteStream(List.of(), Blob.of(new byte[IoCall.BODY_BYTES_MAX])));
+
+        assertThat(GatheredBatch.problem(new Batch(Collections.nCopies(8, write))))
+                .isEmpty();
+        assertThat(GatheredBatch.problem(new Batch(Collections.nCopies(9, write)))
+                        .orElseThrow())
+                .contains("sends about");
     }
 }

@@ -1,15 +1,18 @@
 package io.moorage.workload.stream;
 
+import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The clients of a scheduler's event stream. Each receives the events that it may see and has asked for. */
 @Experimental(since = "0.2")
@@ -17,7 +20,12 @@ public final class EventSubscribers {
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "text/event-stream", "Cache-Control", "no-cache");
 
+    private static final int TURN_WRITES_MAX = 4_000;
+
     private final Map<RequestId, Predicate<ServerSentEvent>> filters = new LinkedHashMap<>();
+    private @Nullable Turn lastTurn;
+    private long turnBytes;
+    private int turnWrites;
 
     /** Opens a stream of all events from now on. */
     public void subscribe(Turn turn, SchedulerEvent.Requested requested) {
@@ -38,7 +46,7 @@ public final class EventSubscribers {
         var filter = wanted;
         filters.put(id, filter);
         turn.io(new IoCall.OpenStream(id, HEADERS));
-        backlog.stream().filter(filter).forEach(event -> turn.io(new IoCall.WriteStream(List.of(id), event.encode())));
+        backlog.stream().filter(filter).forEach(event -> write(turn, List.of(id), event));
     }
 
     public void publish(Turn turn, ServerSentEvent event) {
@@ -47,7 +55,7 @@ public final class EventSubscribers {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!receivers.isEmpty()) {
-            turn.io(new IoCall.WriteStream(receivers, event.encode()));
+            write(turn, receivers, event);
         }
     }
 
@@ -60,5 +68,27 @@ public final class EventSubscribers {
 
     public int count() {
         return filters.size();
+    }
+
+    /** Closes the streams when a turn has too many events, because the master would reject its whole batch. */
+    private void write(Turn turn, List<RequestId> receivers, ServerSentEvent event) {
+        if (!turn.equals(lastTurn)) {
+            lastTurn = turn;
+            turnBytes = 0;
+            turnWrites = 0;
+        }
+        var data = event.encode();
+        for (int from = 0; from < data.length; from += IoCall.BODY_BYTES_MAX) {
+            var call = new IoCall.WriteStream(
+                    receivers,
+                    Blob.of(Arrays.copyOfRange(data, from, Math.min(data.length, from + IoCall.BODY_BYTES_MAX))));
+            turnBytes += call.bytes();
+            if (++turnWrites > TURN_WRITES_MAX || turnBytes > IoCall.OpenStream.BUFFER_BYTES_MAX) {
+                receivers.stream().filter(filters::containsKey).forEach(id -> turn.io(new IoCall.CloseStream(id)));
+                receivers.forEach(filters::remove);
+                return;
+            }
+            turn.io(call);
+        }
     }
 }

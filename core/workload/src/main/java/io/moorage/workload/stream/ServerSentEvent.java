@@ -1,8 +1,8 @@
 package io.moorage.workload.stream;
 
-import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import java.nio.charset.StandardCharsets;
 
 /**
  * One event in the {@code text/event-stream} format of the HTML standard.
@@ -18,8 +18,9 @@ public record ServerSentEvent(Role role, String type, String id, String data) {
         }
     }
 
-    Blob encode() {
-        return Blob.utf8((id.isEmpty() ? "" : "id: " + id + "\n") + "event: " + type + "\ndata: "
-                + data.replaceAll("\r\n|\r|\n", "\ndata: ") + "\n\n");
+    byte[] encode() {
+        var text = (id.isEmpty() ? "" : "id: " + id + "\n") + "event: " + type + "\ndata: "
+                + data.replaceAll("\r\n|\r|\n", "\ndata: ") + "\n\n";
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }
