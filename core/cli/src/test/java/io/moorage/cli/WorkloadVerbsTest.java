@@ -113,6 +113,14 @@ class WorkloadVerbsTest {
         assertThat(terminal.run("describe", "demo").output()).startsWith("crew:demo: ready");
     }
 
+    @Test
+    void shouldNotCallAKindUnknownWhilePluginsLoad() throws IOException {
+        master.answerNow("GET /moorage/v1/workloads", 200, "{\"kinds\":[],\"loading\":true}");
+
+        assertThat(terminal.run("run", file("crew")).exitCode()).isEqualTo(3);
+        assertThat(terminal.run("describe", "demo").exitCode()).isEqualTo(3);
+    }
+
     private String file(String kind) throws IOException {
         return Files.writeString(home.resolve("demo.yaml"), "kind: " + kind + "\nid: demo\njobs: 2\n")
                 .toString();

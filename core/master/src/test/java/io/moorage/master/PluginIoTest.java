@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.master.outbound.AllowedDestination;
+import io.moorage.master.outbound.OutboundHttp;
 import io.moorage.master.zipped.RelayPlugin;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -48,8 +52,22 @@ class PluginIoTest {
         exercise(true);
     }
 
+    @Test
+    void shouldAllowNoDestinationByDefault() throws IOException {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var outbound = new OutboundHttp(MasterConfig.Plugins.NONE.destinations())) {
+            var url = "http://127.0.0.1:" + server.getLocalPort();
+            var failed =
+                    (IoEvent.HttpFailed) outbound.send(new PluginId("relay"), IoCall.SendHttp.get("id", url + "/key"))
+                            .join();
+
+            assertThat(failed.cause()).isEqualTo(IoEvent.FailureCause.NOT_ALLOWED);
+            assertThat(failed.message()).endsWith("--allow-http relay=" + url);
+        }
+    }
+
     private void exercise(boolean outOfProcess) throws IOException {
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 256);
         server.createContext("/", this::serve);
         server.start();
         var origin = "http://127.0.0.1:" + server.getAddress().getPort();
@@ -76,6 +94,8 @@ class PluginIoTest {
                         .iterator();
                 checkOutbound(master, origin, results);
                 checkClosing(master, results);
+                master.get("/relay?" + ("&send=" + origin + "/hook/stalled").repeat(IoCall.SendHttp.IN_FLIGHT_MAX + 1));
+                assertThat(results.next()).isEqualTo("TOO_MANY");
 
                 restart(master, false);
                 assertThatThrownBy(results::next).isInstanceOf(UncheckedIOException.class);

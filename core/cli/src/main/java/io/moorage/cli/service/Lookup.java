@@ -57,13 +57,13 @@ public final class Lookup {
         if (!exact.isEmpty()) {
             return only(id, exact);
         }
-        if (!unavailable.isEmpty()) {
-            // A partial match could select the wrong workload.
-            throw unavailable.getFirst();
-        }
         var close = new ArrayList<Target>();
         apps.stream().filter(app -> app.id().endsWith(absolute(id))).forEach(app -> close.add(new Target.AnApp(app)));
         tasks.stream().filter(task -> task.isMeantBy(id)).forEach(task -> close.add(new Target.ATask(task)));
+        // A partial app ID could be the full ID of a workload whose plugin is unavailable.
+        if (!unavailable.isEmpty() && close.stream().noneMatch(Target.ATask.class::isInstance)) {
+            throw unavailable.getFirst();
+        }
         if (close.isEmpty()) {
             throw unknown(id, apps);
         }

@@ -3,6 +3,7 @@ package io.moorage.cli.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
@@ -20,14 +21,20 @@ public record KindClient(MasterClient master, String name, String plugin, String
 
     /** Returns the kinds that the caller may use. An older master has none. */
     public static List<KindClient> all(MasterClient master) {
+        return all(master, loading -> {});
+    }
+
+    private static List<KindClient> all(MasterClient master, Consumer<FailedException> incomplete) {
         var answer = master.get(ROOT);
         if (answer.notFound()) {
             return List.of();
         }
-        return Json.elements(answer.orFail("Cannot list the workload kinds.", REMEDY)
-                        .json()
-                        .path("kinds"))
-                .stream()
+        var what = "Cannot list the workload kinds.";
+        if (answer.orFail(what, REMEDY).json().path("loading").asBoolean()) {
+            incomplete.accept(new FailedException(
+                    ExitCode.UNREACHABLE, what, "The master is still loading its plugins.", "Retry in a moment."));
+        }
+        return Json.elements(answer.json().path("kinds")).stream()
                 .map(kind -> new KindClient(
                         master,
                         kind.path("name").asText(),
@@ -37,7 +44,11 @@ public record KindClient(MasterClient master, String name, String plugin, String
     }
 
     public static KindClient named(MasterClient master, String name) {
-        var all = all(master);
+        var incomplete = new ArrayList<FailedException>();
+        var all = all(master, incomplete::add);
+        if (!incomplete.isEmpty() && all.stream().noneMatch(kind -> kind.name.equals(name))) {
+            throw incomplete.getFirst();
+        }
         return all.stream()
                 .filter(kind -> kind.name.equals(name))
                 .findFirst()
@@ -60,7 +71,7 @@ public record KindClient(MasterClient master, String name, String plugin, String
      */
     public static List<WorkloadReport> search(MasterClient master, String text, Consumer<FailedException> unavailable) {
         var found = new ArrayList<WorkloadReport>();
-        for (var kind : all(master)) {
+        for (var kind : all(master, unavailable)) {
             var prefix = kind.reference("");
             try {
                 if (text.startsWith(prefix)) {

@@ -1,6 +1,7 @@
 package io.moorage.master.http;
 
 import io.moorage.api.FrameworkId;
+import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.plugins.PluginHost;
@@ -11,6 +12,7 @@ import io.vertx.ext.web.RoutingContext;
 /** Lists the workload kinds and web UI tabs of the plugins that the caller may use. */
 record WorkloadKindsRoute(PluginHost plugins, Authority authority) {
     void handle(RoutingContext context) {
+        boolean loading = !plugins.isUnclaimed(SchedulerDescription.WORKLOADS_PATH);
         var kinds = new JsonArray();
         var pages = new JsonArray();
         for (var plugin : plugins.listings()) {
@@ -35,6 +37,6 @@ record WorkloadKindsRoute(PluginHost plugins, Authority authority) {
                                 new JsonArray(description.servedPaths()))));
             }
         }
-        Answers.json(context, 200, JsonObject.of("kinds", kinds, "pages", pages));
+        Answers.json(context, 200, JsonObject.of("kinds", kinds, "pages", pages, "loading", loading));
     }
 }

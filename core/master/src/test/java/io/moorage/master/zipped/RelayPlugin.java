@@ -57,8 +57,8 @@ public final class RelayPlugin implements SchedulerFactory {
         protected Response answer(Turn turn, Request request) {
             var call = Call.of(request);
             var timeout = Duration.parse(call.parameter("timeout").orElse("PT60S"));
-            call.parameter("send")
-                    .ifPresent(url ->
+            call.parameters("send")
+                    .forEach(url ->
                             turn.io(new IoCall.SendHttp("id", "POST", url, Map.of(), Blob.utf8("ping"), timeout)));
             call.parameter("bulk").ifPresent(size -> publish(turn, "bulk", "x".repeat(Integer.parseInt(size))));
             call.parameter("metric")
