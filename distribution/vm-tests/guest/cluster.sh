@@ -6,7 +6,6 @@ MASTER=127.0.0.1:5050
 # Emulation is slow: create no start-up cache, and skip bytecode verification and the optimizing compiler.
 export MOOR_NO_CACHE=1 MOOR_JAVA_HOME=/opt/runtime
 export MOOR_JAVA_OPTS='-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=1'
-MOOR_JAVA_OPTS+=' -XX:SharedArchiveFile=/opt/classes.jsa'
 
 fail() {
   journalctl --output cat | grep -v '^\s*at \|BlockedThreadChecker' | tail -n 40

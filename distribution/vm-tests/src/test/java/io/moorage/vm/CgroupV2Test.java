@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,28 +17,15 @@ class CgroupV2Test {
     private static final VirtualMachine GUEST = new VirtualMachine(Path.of("target/guest"));
 
     @BeforeAll
-    static void startMaster(@TempDir Path scratch) throws Exception {
+    static void startMaster() throws Exception {
         var release = VirtualMachine.runOnHost("../compatibility-tests/build-release");
         VirtualMachine.runOnHost("../archive/link-runtime.sh", "../archive/target/runtime");
-        archiveClasses(scratch);
         GUEST.start();
-        GUEST.copy(scratch.toString(), "/opt", "classes.jsa");
         GUEST.copy("../archive/target", "/opt", "runtime");
         GUEST.copy(".", "/opt", "guest");
         install(release, "/opt/release");
         install("../launcher/target", "/opt/moorage");
         GUEST.run(". /opt/guest/cluster.sh; start_master");
-    }
-
-    /** Class loading dominates an emulated start, so the host does it once. */
-    private static void archiveClasses(Path scratch) throws Exception {
-        var script = """
-                build=$(realpath ../launcher/target)
-                HOME=$0 ../archive/target/runtime/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-                  "-XX:ArchiveClassesAtExit=$0/classes.jsa" "-Dmoorage.home=$build" -jar "$build/moor.jar" \
-                  up --trial --runtime process --http 127.0.0.1:0 --data "$0/data"
-                """;
-        VirtualMachine.runOnHost("sh", "-c", script, scratch.toString());
     }
 
     private static void install(String build, String directory) throws Exception {
