@@ -61,6 +61,10 @@ final class Pair {
         return agent.id().value();
     }
 
+    boolean clusterOnHold() {
+        return explained.state().decided().held();
+    }
+
     Instant now() {
         return explained.now();
     }

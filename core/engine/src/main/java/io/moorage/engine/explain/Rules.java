@@ -5,6 +5,7 @@ import java.util.List;
 /** All rules about agents, in the order in which an allocation asks them; the first that says no is the answer. */
 final class Rules {
     static final List<Rule> IN_ORDER = List.of(
+            new ClusterOnHold(),
             new AgentNotConnected(),
             new AgentWithheld(),
             new Barred("region"),

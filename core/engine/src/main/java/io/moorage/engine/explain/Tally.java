@@ -58,7 +58,9 @@ final class Tally {
     void add(LiveAgent agent) {
         var pair = new Pair(explained, review, agent);
         var granted = pair.granted();
-        if (!granted.isEmpty() && Amounts.lack(pair.wanted(), granted).isEmpty()) {
+        if (!pair.clusterOnHold()
+                && !granted.isEmpty()
+                && Amounts.lack(pair.wanted(), granted).isEmpty()) {
             offered.add(() -> answer(
                     pair,
                     granted,

@@ -20,6 +20,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.CborChanges;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
@@ -90,6 +91,8 @@ class RestoreHoldTest {
         // then
         assertThat(agent.heard(ToAgent.Kill.class)).isEmpty();
         assertThat(web.heard(SchedulerEvent.Offers.class)).isEmpty();
+        var question = new Question(new Question.Subject.OfRole(Role.DEFAULT), Optional.empty(), Resources.NONE);
+        assertThat(scene.explain(question).orElseThrow().toString()).contains(RestoreHold.MESSAGE);
         confirm();
         assertThat(agent.heard(ToAgent.Kill.class)).hasSize(1);
         assertThat(web.offers()).hasSize(1);
