@@ -8,6 +8,7 @@ public record Answer(String request, int status, JsonNode json, String text) {
     private static final int ERROR_MIN = 400;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
+    private static final int LOCKED = 423;
     private static final int UNAVAILABLE = 503;
 
     public boolean ok() {
@@ -38,7 +39,7 @@ public record Answer(String request, int status, JsonNode json, String text) {
                     "The master is not ready for this request: " + reason(),
                     "Retry in a moment, or run 'moor doctor' to see what the master is waiting for.");
         }
-        throw FailedException.refused(what, reason(), remedy);
+        throw FailedException.refused(what, reason(), status == LOCKED ? "Retry after the hold has ended." : remedy);
     }
 
     /** Why, in the master's words. */
