@@ -11,6 +11,7 @@ import { Confirmation } from './pieces';
 import { PluginPage, type PluginTab } from './plugin-page';
 import { PluginsPage } from './plugins';
 import { RestoreBanner } from './restore';
+import { SecretsPage } from './secrets';
 import { CreatePage, ServicesPage } from './services';
 import { ServicePage } from './service';
 import { TaskPage, TasksPage } from './tasks';
@@ -31,6 +32,7 @@ const PAGES = [
   ['tasks', 'Tasks'],
   ['agents', 'Agents'],
   ['frameworks', 'Frameworks'],
+  ['secrets', 'Secrets'],
   ['plugins', 'Plugins'],
 ] as const;
 
@@ -71,6 +73,8 @@ function Page({ parts, additions }: { parts: string[]; additions?: Additions }) 
       return <AgentsPage view={view} />;
     case 'frameworks':
       return <FrameworksPage view={view} />;
+    case 'secrets':
+      return <SecretsPage />;
     case 'plugins':
       return <PluginsPage view={view} />;
     default:

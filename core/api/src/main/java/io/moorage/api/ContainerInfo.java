@@ -48,6 +48,12 @@ public record ContainerInfo(
         return new ContainerInfo(image, network, portMappings, volumes, parameters, forcePullImage, privileged, others);
     }
 
+    /** Returns a copy with the given volumes. */
+    public ContainerInfo withVolumes(List<Volume> others) {
+        return new ContainerInfo(
+                image, network, portMappings, others, parameters, forcePullImage, privileged, networks);
+    }
+
     /** Returns whether the task runs in Docker. */
     public boolean hasImage() {
         return !image.isEmpty();

@@ -36,12 +36,13 @@ public record TaskInfo(
         @Compatible("Only a custom executor reads it.") Blob data,
         @Requires("health-checks") List<HealthCheck> additionalHealthChecks,
 
-        @Compatible("The master rejects every task that has one.")
-        SortedMap<String, SecretReference> secrets,
+        @Requires("secrets") SortedMap<String, SecretReference> secrets,
 
         @Requires("task-groups") List<TaskId> group,
         @Requires("task-groups") List<SharedDirectory> sharedDirectories,
-        @Requires("exec") Optional<TerminalSize> terminal) {
+        @Requires("exec") Optional<TerminalSize> terminal,
+        @Requires("secrets") SortedMap<String, SecretReference> secretFiles,
+        @Requires("secrets") Optional<SecretReference> pullSecret) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -60,6 +61,10 @@ public record TaskInfo(
         secrets = secrets == null || secrets.isEmpty()
                 ? Collections.emptySortedMap()
                 : Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+        secretFiles = secretFiles == null || secretFiles.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(secretFiles));
+        pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
     }
 
     /** Creates a command task with at most one health check. Use {@link #toBuilder} for copies. */
@@ -97,6 +102,8 @@ public record TaskInfo(
                 Collections.emptySortedMap(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
+                Collections.emptySortedMap(),
                 Optional.empty());
     }
 
@@ -201,5 +208,15 @@ public record TaskInfo(
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>());
+    }
+
+    /** Returns the secrets of the variables, then of the files, and then the pull credentials. */
+    public List<SecretReference> secretReferences() {
+        if (secrets.isEmpty() && secretFiles.isEmpty() && pullSecret.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.concat(secrets.values().stream(), secretFiles.values().stream()), pullSecret.stream())
+                .toList();
     }
 }

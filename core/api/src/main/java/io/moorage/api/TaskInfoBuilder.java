@@ -24,6 +24,8 @@ public final class TaskInfoBuilder {
     private Blob data;
     private List<HealthCheck> additionalHealthChecks;
     private SortedMap<String, SecretReference> secrets;
+    private SortedMap<String, SecretReference> secretFiles;
+    private Optional<SecretReference> pullSecret;
     private List<TaskId> group;
     private List<SharedDirectory> sharedDirectories;
     private Optional<TerminalSize> terminal;
@@ -46,6 +48,8 @@ public final class TaskInfoBuilder {
         data = task.data();
         additionalHealthChecks = task.additionalHealthChecks();
         secrets = task.secrets();
+        secretFiles = task.secretFiles();
+        pullSecret = task.pullSecret();
         group = task.group();
         sharedDirectories = task.sharedDirectories();
         terminal = task.terminal();
@@ -123,9 +127,21 @@ public final class TaskInfoBuilder {
         return this;
     }
 
-    /** Sets the secrets to expose, by environment variable. Masters reject them: there is no secret store yet. */
+    /** Sets the secrets to expose, by environment variable. A custom executor gets the secrets of its first task. */
     public TaskInfoBuilder secrets(SortedMap<String, SecretReference> value) {
         secrets = value;
+        return this;
+    }
+
+    /** Sets the secrets to expose as files, by path. A relative path is in the sandbox. */
+    public TaskInfoBuilder secretFiles(SortedMap<String, SecretReference> value) {
+        secretFiles = value;
+        return this;
+    }
+
+    /** Sets the secret that holds a Docker {@code config.json} for pulling the image. */
+    public TaskInfoBuilder pullSecret(Optional<SecretReference> value) {
+        pullSecret = value;
         return this;
     }
 
@@ -174,6 +190,8 @@ public final class TaskInfoBuilder {
                 secrets,
                 group,
                 sharedDirectories,
-                terminal);
+                terminal,
+                secretFiles,
+                pullSecret);
     }
 }

@@ -8,6 +8,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.explain.OfferExplanation;
 import io.moorage.cli.explain.Offering;
+import io.moorage.cli.explain.SecretWaits;
 import io.moorage.cli.explain.WaitingWork;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.Cluster;
@@ -85,7 +86,10 @@ final class ExplainVerb extends AskingVerb {
                             .formatted(agent.orElse("")),
                     "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
         }
-        answer(Json.object().put("id", id).set("offers", explained.get().json()));
+        var json = Json.object().put("id", id);
+        var waits = new SecretWaits(offering.master());
+        secrets(role.isPresent() ? waits.ofRole(id) : waits.ofFramework(frameworks.getFirst()), json);
+        answer(json.set("offers", explained.get().json()));
         explained.get().lines().forEach(this::say);
         return ExitCode.OK;
     }
@@ -138,6 +142,7 @@ final class ExplainVerb extends AskingVerb {
 
     private void placement(Offering offering, WaitingWork work, ObjectNode json) {
         work.sentences().forEach(sentence -> say("  " + sentence));
+        secrets(new SecretWaits(offering.master()).of(work), json);
         work.deciders().forEach(line -> say("  " + line));
         if (work.waiting() > 0) {
             offers(offering, work, json);
@@ -153,6 +158,7 @@ final class ExplainVerb extends AskingVerb {
         json.set("explain", app.explanation().json());
         say("%s: %s".formatted(appId, app.state()));
         app.explanation().sentences().forEach(sentence -> say("  " + sentence));
+        works.forEach(work -> secrets(new SecretWaits(master).of(work), json));
         if (app.explanation().waiting() > 0) {
             Cluster.read(master).neverFits(app.json()).ifPresent(never -> {
                 json.put("neverFits", never);
@@ -178,5 +184,12 @@ final class ExplainVerb extends AskingVerb {
             json.set("offers", explained.json());
             explained.lines().forEach(line -> say("  " + line));
         });
+    }
+
+    private void secrets(List<String> messages, ObjectNode json) {
+        for (var message : messages) {
+            say("  " + message);
+            json.withArrayProperty("waitingForSecrets").add(message);
+        }
     }
 }

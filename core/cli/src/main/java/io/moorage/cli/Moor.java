@@ -153,6 +153,7 @@ public final class Moor {
         verbs.put("weight", WeightVerb::new);
         verbs.put("priority", PriorityVerb::new);
         verbs.put("token", TokenVerb::new);
+        verbs.put("secret", SecretVerb::new);
         verbs.put("cluster", ClusterVerb::new);
         verbs.put("backup", BackupVerb::new);
         verbs.put("restore", RestoreVerb::new);

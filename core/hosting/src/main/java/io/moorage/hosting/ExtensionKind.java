@@ -4,6 +4,7 @@ import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.secret.SecretStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.Set;
 public enum ExtensionKind {
     SCHEDULER,
     ALLOCATOR,
+    SECRET_STORE,
     /** Isolators and resource types. */
     AGENT;
 
@@ -29,6 +31,7 @@ public enum ExtensionKind {
         return switch (this) {
             case SCHEDULER -> SchedulerFactory.class.isAssignableFrom(type);
             case ALLOCATOR -> SnapshotAllocator.class.isAssignableFrom(type);
+            case SECRET_STORE -> SecretStore.class.isAssignableFrom(type);
             case AGENT -> Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
         };
     }
@@ -37,6 +40,7 @@ public enum ExtensionKind {
         return switch (this) {
             case SCHEDULER -> "SchedulerFactory";
             case ALLOCATOR -> "SnapshotAllocator";
+            case SECRET_STORE -> "SecretStore";
             case AGENT -> "Isolator or ResourceType";
         };
     }
@@ -47,6 +51,8 @@ public enum ExtensionKind {
             case SCHEDULER -> "It holds a scheduler: run 'moor plugin install FILE' on the master's host.";
             case ALLOCATOR ->
                 "It holds an allocator: set plugin.kind=allocator in plugin.properties, and start the master with --allocator ID.";
+            case SECRET_STORE ->
+                "It holds a secret store: put it in 'secret-stores' in each master's data directory, and restart the masters.";
             case AGENT -> "It holds an isolator or resource type: run 'moor plugin install FILE' on each agent's host.";
         };
     }

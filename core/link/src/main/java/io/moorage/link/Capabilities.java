@@ -23,11 +23,12 @@ public final class Capabilities {
             "plugin-settings",
             "restore",
             "networks",
+            "secrets",
             "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
-    public static final SortedSet<String> AGENT = sorted(
-            Set.of(ADVERTISED, "exec", "executors", "health-checks", "networks", "process-volumes", "task-groups"));
+    public static final SortedSet<String> AGENT = sorted(Set.of(
+            ADVERTISED, "exec", "executors", "health-checks", "networks", "process-volumes", "secrets", "task-groups"));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

@@ -174,4 +174,13 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("OpenExec")
     @Requires("exec")
     record OpenExec(String ticket, TaskKey task, ExecRequest request) implements ToAgent {}
+
+    /** The response to {@link ToMaster.ResolveSecrets}: all values in order, or else the reason to wait. */
+    @TypeName("SecretValues")
+    @Requires("secrets")
+    record SecretValues(long requestId, List<Blob> values, String problem) implements ToAgent {
+        public SecretValues {
+            values = List.copyOf(values);
+        }
+    }
 }

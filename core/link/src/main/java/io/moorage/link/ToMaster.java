@@ -10,8 +10,10 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.format.Requires;
@@ -171,4 +173,14 @@ public sealed interface ToMaster extends LinkMessage {
     @TypeName("ExecutorMessage")
     @Requires("executors")
     record ExecutorMessage(ExecutorKey executor, Blob data) implements ToMaster {}
+
+    /** Requests the secrets of a starting task. If {@code executor} is set, the ID is that of a custom executor. */
+    @TypeName("ResolveSecrets")
+    @Requires("secrets")
+    record ResolveSecrets(long requestId, TaskKey task, boolean executor, List<SecretReference> references)
+            implements ToMaster {
+        public ResolveSecrets {
+            references = List.copyOf(references);
+        }
+    }
 }

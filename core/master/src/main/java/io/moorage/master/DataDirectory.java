@@ -3,6 +3,7 @@ package io.moorage.master;
 import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.Keyring;
 import io.moorage.trust.MasterTrust;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ import java.util.Optional;
  *   DATA/master.pid        locked while the master lives
  *   DATA/ports.json        where it listens now
  *   DATA/registry/         the log
- *   DATA/secret            signs tokens, unless a cluster has a secret of its own
+ *   DATA/secret            signs tokens and encrypts secrets, unless a cluster has a secret of its own
  *   DATA/plugins/          the operator's zips
  *   DATA/plugins-unpacked/ ours: their content, by hash
  * </pre>
@@ -115,8 +116,21 @@ final class DataDirectory implements AutoCloseable {
         if (ofCluster.isPresent()) {
             return ClusterSecret.read(ofCluster.get());
         }
-        // This secret only signs tokens, so it keeps the format that every version reads.
+        // This secret issues no certificates, so it keeps the format that every version reads.
         return Files.exists(own) ? ClusterSecret.read(own) : ClusterSecret.create(own, AuthorityFormat.LEGACY);
+    }
+
+    /** Returns the keys of stored secrets, including the one from before the cluster had a secret. */
+    Keyring keyring(Optional<Path> ofCluster) throws IOException {
+        var own = dir.resolve("secret");
+        return new Keyring(
+                secret(ofCluster),
+                Files.exists(own) ? Optional.of(ClusterSecret.read(own)) : Optional.empty(),
+                dir.resolve("secret-keys"));
+    }
+
+    Path secretStores() {
+        return dir.resolve("secret-stores");
     }
 
     /** For {@code curl --cacert}. Gives its fingerprint. */

@@ -28,6 +28,7 @@ import io.moorage.master.http.NativeRoutes;
 import io.moorage.master.http.PendingResponses;
 import io.moorage.master.http.PendingTickets;
 import io.moorage.master.http.Readiness;
+import io.moorage.master.http.SecretRoutes;
 import io.moorage.master.http.Standby;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Gate;
@@ -55,6 +56,9 @@ import io.moorage.master.plugins.HostLinks;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.PluginHostConfig;
 import io.moorage.master.replication.PluginReplication;
+import io.moorage.master.secrets.ExternalStores;
+import io.moorage.master.secrets.KeyExchange;
+import io.moorage.master.secrets.Secrets;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.registry.RegistryTls;
@@ -114,6 +118,7 @@ public final class Master implements AutoCloseable {
     private final Readiness readiness;
     private final Membership membership;
     private final Peers peers;
+    private final ExternalStores secretStores = new ExternalStores();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -354,7 +359,9 @@ public final class Master implements AutoCloseable {
                 version());
         var frameworks = new SchedulerRoutes(vertx, loop, tickets, streams, authority, auditLog, chronicle);
         var router = NativeRoutes.router(vertx, parts, frameworks::mount);
-        new MembershipRoutes(membership, loop, authority).mount(router);
+        var secrets = startSecrets();
+        new MembershipRoutes(membership, loop, authority, secrets.exchange()).mount(router);
+        new SecretRoutes(secrets, loop, authority, tickets).mount(router);
         new BackupRoutes(parts, data.plugins()).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);
         if (trust.isPresent()) {
@@ -380,6 +387,16 @@ public final class Master implements AutoCloseable {
                 trust.isPresent() ? data.writeAuthority(trust.get()) : "");
         data.writePorts(port, registryPort);
         replication.start(ready);
+    }
+
+    private Secrets startSecrets() throws IOException {
+        secretStores.load(data.secretStores(), config.plugins().settings());
+        var keys = data.keyring(config.identity().secret());
+        var secrets =
+                Secrets.start(vertx, loop, keys, new KeyExchange(vertx, peers, keys, image::decided), secretStores);
+        trust.ifPresent(shared -> secrets.startReencryption(vertx, loop));
+        agents.resolveSecretsWith(secrets.resolver());
+        return secrets;
     }
 
     /** As {@code HOST:PORT}. */
@@ -486,6 +503,7 @@ public final class Master implements AutoCloseable {
         membership.handOver();
         plugins.close();
         allocator.ifPresent(AllocatorHost::close);
+        secretStores.close();
         replication.grid().close();
         registry.close();
         try {

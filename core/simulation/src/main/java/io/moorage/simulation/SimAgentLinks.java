@@ -123,6 +123,7 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> {}
+            case ToMaster.ResolveSecrets request -> {}
             case ToMaster.FileListing listing -> {}
         }
     }

@@ -164,6 +164,7 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.ShutdownExecutor shutdown -> {}
             case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.ReadFile read -> {}
+            case ToAgent.SecretValues values -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

@@ -21,10 +21,12 @@ import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.agent.engine.AgentOutput;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.link.Capabilities;
@@ -78,6 +80,7 @@ public final class Agent implements AutoCloseable {
     private final TaskHistory history = new TaskHistory();
     private final AtomicLong launchErrors = new AtomicLong();
     private final Duration recovery;
+    private final SecretRequests secrets = new SecretRequests();
 
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
@@ -250,6 +253,11 @@ public final class Agent implements AutoCloseable {
         return loop.ended();
     }
 
+    /** Returns the values of a starting container's secrets, or throws with the reason to wait. Blocks. */
+    public List<Blob> resolveSecrets(ContainerConfig container) throws IOException, InterruptedException {
+        return secrets.resolve(container);
+    }
+
     /** Asks the master to remove this agent, which then kills its tasks and ends. */
     public void unregister() {
         offer(new AgentInput.Unregister());
@@ -376,6 +384,7 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public void closed(long linkId) {
+            secrets.disconnected();
             offer(new AgentInput.LinkClosed(linkId));
         }
 
@@ -386,6 +395,13 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public boolean said(long linkId, Epoch epoch, ToAgent message) {
+            if (message instanceof ToAgent.SecretValues values) {
+                secrets.received(values);
+                return true;
+            }
+            if (message instanceof ToAgent.Registered) {
+                secrets.registered(request -> link.send(linkId, request));
+            }
             return loop.offer(new AgentInput.FromMaster(linkId, epoch, message));
         }
 

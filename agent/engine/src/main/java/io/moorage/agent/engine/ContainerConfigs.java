@@ -38,6 +38,9 @@ final class ContainerConfigs {
                 .command(info.command())
                 .container(info.container())
                 .labels(info.labels())
+                .secrets(first.secrets())
+                .secretFiles(first.secretFiles())
+                .pullSecret(first.pullSecret())
                 .executor(first.executor())
                 .build();
         var container = ofTask(turn, launch.frameworkId(), program);

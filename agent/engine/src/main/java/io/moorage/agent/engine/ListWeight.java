@@ -28,6 +28,11 @@ final class ListWeight {
                 + bytes(task.resources().toString()) * 2
                 + bytes(task.command())
                 + task.data().length()
+                + bytes(task.secrets().keySet())
+                + bytes(task.secretFiles().keySet())
+                + task.secretReferences().stream()
+                        .mapToLong(secret -> bytes(secret.toString()))
+                        .sum()
                 + task.group().stream().mapToLong(id -> bytes(id.value())).sum()
                 + task.sharedDirectories().stream()
                         .mapToLong(shared -> bytes(shared.toString()))

@@ -16,6 +16,7 @@ import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
+import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.Containerizer;
@@ -81,17 +82,18 @@ final class AgentPart {
         var fetcher = new Fetcher(FETCH_STALL_MAX);
         var extensions = new AgentExtensions(data);
         var plugins = new PluginIsolation(extensions, users);
+        var secrets = new TaskSecrets(data, users);
         var host = new HostRuntimes(
                 flags.runtime() == RuntimeChoice.docker
                         ? Optional.empty()
                         : Optional.of(CgroupIsolator.detect(isolation(data), data.resolve("keeper"))),
-                DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK), plugins.prepared()),
+                DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets),
                 extensions,
                 plugins);
         try {
-            return Agent.start(
+            var agent = Agent.start(
                     settings,
-                    runtimes(host, flags, data, users, fetcher),
+                    runtimes(host, flags, data, users, fetcher, secrets),
                     new ProbedHealth(plugins.probes()),
                     new HostView(
                             host::usage,
@@ -100,6 +102,8 @@ final class AgentPart {
                             host,
                             Optional.of(new AgentPlugins(
                                     data, flags.pluginSettings(), new RuntimeExtensions(extensions)))));
+            secrets.connect(agent::resolveSecrets);
+            return agent;
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot start the agent in '%s'.".formatted(data),
@@ -116,20 +120,21 @@ final class AgentPart {
     }
 
     private static List<Containerizer> runtimes(
-            HostRuntimes host, AgentFlags flags, Path data, HostUsers users, Fetcher fetcher) {
+            HostRuntimes host, AgentFlags flags, Path data, HostUsers users, Fetcher fetcher, TaskSecrets secrets) {
         var runtimes = new ArrayList<Containerizer>();
         if (host.cgroups().isPresent()) {
             // The cgroup goes last: what the others put before the command then runs inside it too.
             var isolators = List.of(new PortsIsolator(), host.cgroups().get());
             var config = ProcessConfig.in(data.resolve("keeper")).with(users);
-            runtimes.add(
-                    new ProcessContainerizer(config, isolators, host.plugins().prepared()));
+            runtimes.add(new ProcessContainerizer(
+                    config, isolators, secrets.addVariables(host.plugins().prepared())));
         }
         host.docker().ifPresent(runtimes::add);
         runtimes.replaceAll(host.plugins()::attach);
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);
         }
+        runtimes.replaceAll(secrets::attach);
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
         return runtimes;
     }

@@ -7,6 +7,7 @@ import io.moorage.agent.runtime.docker.DockerEngine;
 import io.moorage.agent.runtime.docker.EngineUnavailableException;
 import io.moorage.agent.runtime.docker.LeftContainers;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.cli.client.FailedException;
 import java.io.IOException;
@@ -30,11 +31,13 @@ final class DockerPart {
     private DockerPart() {}
 
     /** Returns the runtime, unless --runtime disables it. */
-    static Optional<DockerDiscovery> runtime(RuntimeChoice choice, Path data, String ip, Isolator plugins) {
+    static Optional<DockerDiscovery> runtime(
+            RuntimeChoice choice, Path data, String ip, Isolator plugins, TaskSecrets secrets) {
         if (choice == RuntimeChoice.process) {
             return Optional.empty();
         }
-        var docker = new DockerDiscovery(() -> probe(choice, data), () -> start(data, ip, plugins), usedBefore(data));
+        var docker = new DockerDiscovery(
+                () -> probe(choice, data), () -> start(data, ip, plugins, secrets), usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
             throw FailedException.refused(
@@ -57,9 +60,10 @@ final class DockerPart {
                                 .formatted(SOCKET));
     }
 
-    private static DockerContainerizer start(Path data, String ip, Isolator plugins) {
+    private static DockerContainerizer start(Path data, String ip, Isolator plugins, TaskSecrets secrets) {
         var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip);
-        return new DockerContainerizer(config, List.of(new PortsIsolator(), plugins));
+        return new DockerContainerizer(
+                config, List.of(new PortsIsolator(), secrets.addVariables(plugins)), secrets::pullConfig);
     }
 
     private static boolean usedBefore(Path data) {

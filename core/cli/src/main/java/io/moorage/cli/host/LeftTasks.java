@@ -6,6 +6,7 @@ import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.keeper.SignalScope;
 import io.moorage.agent.runtime.process.ProcessShutdown;
+import io.moorage.agent.runtime.secret.SecretFiles;
 import io.moorage.api.ContainerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,12 @@ public final class LeftTasks {
      * @return how many there were
      */
     public int end() throws InterruptedException {
+        int stopped = stopProcesses();
+        new SecretFiles(agentData).retain(List.of());
+        return stopped;
+    }
+
+    private int stopProcesses() throws InterruptedException {
         if (!Files.exists(keeper)) {
             return 0;
         }

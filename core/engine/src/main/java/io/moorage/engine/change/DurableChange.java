@@ -223,6 +223,16 @@ public sealed interface DurableChange extends Change {
     @TypeName("TokenRevoked")
     record TokenRevoked(String id) implements DurableChange {}
 
+    /** A secret was created, replaced or encrypted with another key. */
+    @TypeName("SecretSet")
+    @Requires("secrets")
+    record SecretSet(StoredSecret secret) implements DurableChange {}
+
+    /** A secret was removed. */
+    @TypeName("SecretRemoved")
+    @Requires("secrets")
+    record SecretRemoved(SecretId id) implements DurableChange {}
+
     /** Starts the hold of a restored cluster. {@code tasks} has a hash of each task that existed at the backup. */
     @TypeName("RestoreStarted")
     @Requires("restore")

@@ -20,6 +20,8 @@ import io.moorage.api.allocation.Grant;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Question;
 import io.moorage.link.ToMaster;
@@ -189,6 +191,12 @@ public sealed interface Command {
 
     /** An operator lets nobody in by that token any more. */
     record RevokeToken(Ticket ticket, String id) implements Command {}
+
+    /** Stores a secret; if {@code replaces} is present, only while that version is the stored one. */
+    record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces) implements Command {}
+
+    /** Removes a secret. */
+    record RemoveSecret(Ticket ticket, SecretId id) implements Command {}
 
     /** Somebody asks why a framework is not offered what it waits for; answered when all that it may speak of is released. */
     record Explain(Ticket ticket, Question question) implements Command {}

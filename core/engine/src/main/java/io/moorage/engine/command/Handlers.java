@@ -153,6 +153,8 @@ public final class Handlers {
             case SetPriorities c -> answer(parts, c.ticket(), setPriorities.handle(view, c, now));
             case IssueToken c -> answer(parts, c.ticket(), issueToken.handle(view, c, now));
             case RevokeToken c -> answer(parts, c.ticket(), revokeToken.handle(view, c, now));
+            case Command.SetSecret c -> answer(parts, c.ticket(), SecretHandler.set(view, c));
+            case Command.RemoveSecret c -> answer(parts, c.ticket(), SecretHandler.remove(view, c.id()));
             case Explain c -> accept(parts, explain.handle(view, c, now));
             case DeactivateAgent c -> answer(parts, c.ticket(), deactivateAgent.handle(view, c, now));
             case DrainAgent c -> answer(parts, c.ticket(), drainAgent.handle(view, c, now));

@@ -6,6 +6,7 @@ import io.moorage.api.Disk;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
+import io.moorage.api.SecretRules;
 import io.moorage.api.TaskInfo;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,10 +31,9 @@ final class TaskValidation {
         if (task.killGracePeriod().filter(Duration::isNegative).isPresent()) {
             return Optional.of("Task '%s' has a negative kill grace period.".formatted(id));
         }
-        if (!task.secrets().isEmpty()) {
-            return Optional.of(
-                    "Cannot launch task '%s': variable '%s' refers to a secret, but this cluster has no secret store. Specify a plain value."
-                            .formatted(id, task.secrets().firstKey()));
+        var secrets = SecretRules.problem(task);
+        if (secrets.isPresent()) {
+            return Optional.of("Cannot launch task '%s': %s".formatted(id, secrets.get()));
         }
         if (task.healthChecks().size() > HEALTH_CHECKS_MAX) {
             return Optional.of("Task '%s' has more than %d health checks.".formatted(id, HEALTH_CHECKS_MAX));

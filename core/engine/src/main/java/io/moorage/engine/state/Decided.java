@@ -6,6 +6,8 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import java.util.Comparator;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;
@@ -28,7 +30,8 @@ public record Decided(
         PMap<Role, DecidedRole> roles,
         Maintenance maintenance,
         PMap<String, IssuedToken> tokens,
-        Optional<RestoreHold> hold) {
+        Optional<RestoreHold> hold,
+        PMap<SecretId, StoredSecret> secrets) {
     /** Frameworks that are over and still known, the last ones; as many as Mesos' {@code --max_completed_frameworks}. */
     public static final int TORN_DOWN_MAX = 50;
 
@@ -45,7 +48,8 @@ public record Decided(
             HashTreePMap.empty(),
             Maintenance.NONE,
             HashTreePMap.empty(),
-            Optional.empty());
+            Optional.empty(),
+            HashTreePMap.empty());
 
     public Optional<AdmittedAgent> agent(AgentId id) {
         return Optional.ofNullable(agents.get(id));
@@ -71,7 +75,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     Decided with(AdmittedAgent agent) {
@@ -85,7 +90,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     Decided with(DecidedFramework framework) {
@@ -99,7 +105,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     /** Of those that are over the longest ago are forgotten beyond the bound; their numbers are not given again. */
@@ -122,7 +129,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     /** Likewise of agents. One that is forgotten is refused all the same: nobody knows it. */
@@ -143,7 +151,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     Decided withKillIntents(PMap<TaskKey, KillIntent> intents) {
@@ -157,7 +166,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     /** One that has neither put anything nor a framework is not kept: it is the same as one never heard of. */
@@ -172,7 +182,8 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     public DecidedRole role(Role role) {
@@ -195,7 +206,8 @@ public record Decided(
                 changed,
                 maintenance,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     Decided with(Maintenance other) {
@@ -209,7 +221,8 @@ public record Decided(
                 roles,
                 other,
                 tokens,
-                hold);
+                hold,
+                secrets);
     }
 
     /** Those that have expired are forgotten with the next one that is issued. */
@@ -234,7 +247,8 @@ public record Decided(
                 roles,
                 maintenance,
                 others,
-                hold);
+                hold,
+                secrets);
     }
 
     /** Whether the cluster was restored from a backup and waits for an operator's confirmation. */
@@ -253,6 +267,26 @@ public record Decided(
                 roles,
                 maintenance,
                 tokens,
-                changed);
+                changed,
+                secrets);
+    }
+
+    Decided with(StoredSecret secret) {
+        return withSecrets(secrets.plus(secret.id(), secret));
+    }
+
+    Decided withSecrets(PMap<SecretId, StoredSecret> others) {
+        return new Decided(
+                nextAgentNumber,
+                nextFrameworkNumber,
+                agents,
+                frameworks,
+                killIntents,
+                plugins,
+                roles,
+                maintenance,
+                tokens,
+                hold,
+                others);
     }
 }

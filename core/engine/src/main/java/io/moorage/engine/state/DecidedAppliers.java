@@ -129,6 +129,9 @@ public final class DecidedAppliers {
             case DurableChange.RestoreConfirmed confirmed -> decided.withHold(Optional.empty());
             case TokenIssued issued -> decided.with(issued.token());
             case TokenRevoked revoked -> decided.withTokens(decided.tokens().minus(revoked.id()));
+            case DurableChange.SecretSet set -> decided.with(set.secret());
+            case DurableChange.SecretRemoved removed ->
+                decided.withSecrets(decided.secrets().minus(removed.id()));
         };
     }
 

@@ -60,6 +60,7 @@ public final class PageAppliers {
         if (!maintenance.equals(Maintenance.NONE)) {
             add(pages, new StatePage.Planned(maintenance.schedule(), List.copyOf(maintenance.down())));
         }
+        decided.secrets().values().forEach(secret -> add(pages, new StatePage.OfSecret(secret)));
         if (!decided.tokens().isEmpty()) {
             add(pages, new StatePage.Tokens(List.copyOf(decided.tokens().values())));
         }
@@ -175,6 +176,8 @@ public final class PageAppliers {
                 case StatePage.Plugin plugin -> withPlugin(state, plugin);
                 case StatePage.Entries some -> withEntries(state, some);
                 case StatePage.OfRole role -> new ClusterState(state.decided().with(role.role()), state.live());
+                case StatePage.OfSecret stored ->
+                    new ClusterState(state.decided().with(stored.secret()), state.live());
                 case StatePage.Tokens tokens -> withTokens(state, tokens);
                 case StatePage.Hold held ->
                     new ClusterState(state.decided().withHold(Optional.of(held.hold())), state.live());

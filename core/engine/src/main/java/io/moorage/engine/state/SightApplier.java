@@ -75,7 +75,8 @@ public final class SightApplier {
                 roles(),
                 sight.maintenance() ? all.maintenance() : Maintenance.NONE,
                 HashTreePMap.empty(),
-                all.hold().map(RestoreHold::withoutDetails));
+                all.hold().map(RestoreHold::withoutDetails),
+                HashTreePMap.empty());
     }
 
     private <T> PMap<FrameworkId, T> seen(PMap<FrameworkId, T> all) {

@@ -16,6 +16,7 @@ import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.Collections;
@@ -154,6 +155,15 @@ public sealed interface StatePage {
         @Override
         public String name() {
             return "role/" + role.role().value();
+        }
+    }
+
+    /** One encrypted secret. */
+    @TypeName("OfSecret")
+    record OfSecret(StoredSecret secret) implements StatePage {
+        @Override
+        public String name() {
+            return "secret/" + secret.id().role().value() + " " + secret.id().name();
         }
     }
 

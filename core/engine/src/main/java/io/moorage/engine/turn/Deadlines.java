@@ -165,6 +165,8 @@ final class Deadlines {
             }
             case TokenIssued c -> {}
             case TokenRevoked c -> {}
+            case DurableChange.SecretSet c -> {}
+            case DurableChange.SecretRemoved c -> {}
         }
     }
 

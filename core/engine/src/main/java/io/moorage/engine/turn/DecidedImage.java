@@ -171,6 +171,7 @@ public final class DecidedImage implements CommittedImage {
         decided.tokens().values().stream()
                 .sorted(Comparator.comparing(IssuedToken::issuedAt).reversed())
                 .forEach(token -> changes.add(new DurableChange.TokenIssued(token)));
+        decided.secrets().values().forEach(secret -> changes.add(new DurableChange.SecretSet(secret)));
         decided.killIntents()
                 .values()
                 .forEach(kill -> changes.add(new DurableChange.KillIntended(

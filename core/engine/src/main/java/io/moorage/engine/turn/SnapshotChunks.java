@@ -19,6 +19,8 @@ final class SnapshotChunks {
         for (var change : changes) {
             if (change instanceof PluginEntriesChanged entries) {
                 add(entries, chunks);
+            } else if (change instanceof DurableChange.SecretSet) {
+                chunks.add(new ArrayList<>(List.of(change)));
             } else {
                 chunks.getLast().add(change);
             }

@@ -59,9 +59,9 @@ class ExecutorLaunchTest {
     }
 
     @Test
-    void shouldRejectSecretReferences() {
+    void shouldRejectAnInvalidSecretName() {
         // given
-        var secrets = new TreeMap<>(Map.of("PASSWORD", new SecretReference("db", Optional.empty())));
+        var secrets = new TreeMap<>(Map.of("PASSWORD", new SecretReference("../db", Optional.empty())));
 
         // when
         framework.accept(
@@ -71,7 +71,7 @@ class ExecutorLaunchTest {
                         .build());
 
         // then
-        assertError("a", "'PASSWORD' refers to a secret, but this cluster has no secret store");
+        assertError("a", "Invalid secret name '../db'");
     }
 
     @Test

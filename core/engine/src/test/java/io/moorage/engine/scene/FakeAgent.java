@@ -146,6 +146,7 @@ public final class FakeAgent {
             case ToAgent.ShutdownFramework shutdown -> {}
             case ToAgent.Ping ping -> {}
             case ToAgent.ReadFile read -> {}
+            case ToAgent.SecretValues values -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

@@ -61,6 +61,8 @@ import io.moorage.engine.change.DurableChange.TokenIssued;
 import io.moorage.engine.change.DurableChange.TokenRevoked;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.Preemption;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.DecidedFramework;
 import java.time.Duration;
@@ -125,8 +127,15 @@ final class RandomDecisions {
                 new RolePrioritySet(
                         role(),
                         chance() ? Optional.of(new RolePriority(random.nextInt(9), chance())) : Optional.empty());
-            case 31 -> new TokenIssued(token());
-            case 32 -> new TokenRevoked("t" + random.nextInt(5));
+            case 31 ->
+                chance()
+                        ? new TokenIssued(token())
+                        : new DurableChange.SecretSet(
+                                new StoredSecret(new SecretId(role(), "db"), "key", Blob.utf8(key()), instant()));
+            case 32 ->
+                chance()
+                        ? new DurableChange.SecretRemoved(new SecretId(role(), "db"))
+                        : new TokenRevoked("t" + random.nextInt(5));
             case 18 -> new AgentDeactivated(agent(), instant());
             case 19 -> new AgentReactivated(agent());
             case 20 -> new AgentDrainStarted(agent(), new DrainConfig(grace(), chance()), instant());

@@ -5,6 +5,7 @@ import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
 import io.moorage.link.ToAgent;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.secrets.SecretResolver;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class AgentLinks {
     private final AgentLinkConfig config;
     private final String masterVersion;
     private final AgentFiles files;
+    private volatile Optional<SecretResolver> secrets = Optional.empty();
     private final Map<Long, AgentSession> sessions = new ConcurrentHashMap<>();
     private final Map<AgentId, AgentSession> byAgent = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
@@ -37,6 +39,15 @@ public final class AgentLinks {
         this.config = config;
         this.masterVersion = masterVersion;
         this.files = new AgentFiles(vertx, config.fileTimeout(), this::sessionOf);
+    }
+
+    /** Sets the resolver, before the first agent connects. */
+    public void resolveSecretsWith(SecretResolver resolver) {
+        secrets = Optional.of(resolver);
+    }
+
+    SecretResolver secrets() {
+        return secrets.orElseThrow();
     }
 
     public AgentFiles files() {

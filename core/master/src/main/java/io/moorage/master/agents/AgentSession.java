@@ -299,6 +299,9 @@ final class AgentSession {
             case ToMaster.FrameworkShutDown ended ->
                 registered(id -> submit(new Command.AgentShutDownFramework(id, number, ended.frameworkId())));
             case ToMaster.Unregister leaving -> registered(id -> submit(new Command.UnregisterAgent(id, number)));
+            case ToMaster.ResolveSecrets request ->
+                registered(id ->
+                        Thread.startVirtualThread(() -> send(links.secrets().resolve(id, request))));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);

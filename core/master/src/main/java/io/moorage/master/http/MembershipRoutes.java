@@ -8,6 +8,7 @@ import io.moorage.master.membership.MembershipChanges;
 import io.moorage.master.membership.PeerInfo;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
+import io.moorage.master.secrets.KeyExchange;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -26,9 +27,11 @@ public final class MembershipRoutes {
     private final Membership membership;
     private final MasterLoop loop;
     private final Authority authority;
+    private final KeyExchange keys;
     private final AtomicBoolean changing = new AtomicBoolean();
 
-    public MembershipRoutes(Membership membership, MasterLoop loop, Authority authority) {
+    public MembershipRoutes(Membership membership, MasterLoop loop, Authority authority, KeyExchange keys) {
+        this.keys = keys;
         this.membership = membership;
         this.loop = loop;
         this.authority = authority;
@@ -63,6 +66,7 @@ public final class MembershipRoutes {
             context.vertx()
                     .executeBlocking(() -> change.apply(changes.get(), address), false)
                     .andThen(result -> changing.set(false))
+                    .compose(result -> keys.shareUsed().map(result))
                     .timeout(RESPONSE_SECONDS, TimeUnit.SECONDS)
                     .onSuccess(result -> respond(context, result))
                     .onFailure(error -> {

@@ -62,6 +62,8 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.RestoreConfirmed c -> true;
             case DurableChange.TokenIssued c -> false;
             case DurableChange.TokenRevoked c -> false;
+            case DurableChange.SecretSet c -> false;
+            case DurableChange.SecretRemoved c -> false;
         };
     }
 

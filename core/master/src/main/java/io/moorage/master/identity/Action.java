@@ -49,6 +49,8 @@ public enum Action {
     USE_PLUGIN("plugins", "use_plugins"),
     /** Ours: to install, remove and restart plugins. */
     MANAGE_PLUGIN("plugins", "manage_plugins"),
+    /** Ours: to set and remove the secrets of roles. */
+    MANAGE_SECRET("roles", "manage_secrets"),
     /** Ours: to issue and revoke tokens of principals. */
     MANAGE_TOKEN("token_principals", "manage_tokens");
 

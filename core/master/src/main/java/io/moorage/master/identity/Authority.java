@@ -205,6 +205,9 @@ public final class Authority {
             case Command.StopMaintenance c -> allows(caller, Action.STOP_MAINTENANCE, Optional.empty());
             case Command.ConfirmRestore c -> managesBackups(caller);
             case Command.AllowRestoreEdits c -> managesBackups(caller);
+            case Command.SetSecret c ->
+                allows(caller, Action.MANAGE_SECRET, c.secret().id().role());
+            case Command.RemoveSecret c -> allows(caller, Action.MANAGE_SECRET, c.id().role());
             case Command.IssueToken c ->
                 allows(caller, Action.MANAGE_TOKEN, Optional.of(c.token().principal()));
             case Command.RevokeToken c ->

@@ -58,6 +58,8 @@ public enum Lane {
             case Command.AllowRestoreEdits c -> CALLS;
             case Command.IssueToken c -> CALLS;
             case Command.RevokeToken c -> CALLS;
+            case Command.SetSecret c -> CALLS;
+            case Command.RemoveSecret c -> CALLS;
             case Command.Explain c -> READS;
             case Command.DeactivateAgent c -> CALLS;
             case Command.DrainAgent c -> CALLS;

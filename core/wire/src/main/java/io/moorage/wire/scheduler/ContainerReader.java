@@ -35,9 +35,7 @@ final class ContainerReader {
         if (container.message("mesos").filter(mesos -> mesos.has("image")).isPresent()) {
             throw unserved("images in MESOS containers", "Use a DOCKER container.");
         }
-        var volumes = container.messages("volumes").stream()
-                .map(ContainerReader::volume)
-                .toList();
+        var volumes = volumes(container);
         var networks = networks(container);
         return volumes.isEmpty() && networks.isEmpty()
                 ? Optional.empty()
@@ -88,9 +86,7 @@ final class ContainerReader {
                 docker.text("image").orElseThrow(),
                 networks.isEmpty() ? ContainerInfo.Network.valueOf(network) : ContainerInfo.Network.BRIDGE,
                 portMappings(Stream.concat(Stream.of(docker), named(container))),
-                container.messages("volumes").stream()
-                        .map(ContainerReader::volume)
-                        .toList(),
+                volumes(container),
                 Stream.concat(parameters.stream(), hostname.stream()).toList(),
                 docker.flag("force_pull_image").orElse(false),
                 docker.flag("privileged").orElse(false),
@@ -102,6 +98,13 @@ final class ContainerReader {
                 port(mapping, "host_port"),
                 port(mapping, "container_port"),
                 mapping.text("protocol").orElse("tcp"));
+    }
+
+    private static List<ContainerInfo.Volume> volumes(Message container) {
+        return container.messages("volumes").stream()
+                .filter(volume -> SecretMessages.source(volume).isEmpty())
+                .map(ContainerReader::volume)
+                .toList();
     }
 
     private static ContainerInfo.Volume volume(Message volume) {

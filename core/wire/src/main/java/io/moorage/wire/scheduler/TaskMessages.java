@@ -7,7 +7,6 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Resources;
-import io.moorage.api.SecretReference;
 import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -58,11 +56,8 @@ final class TaskMessages {
             task.messages("resources").forEach(TaskMessages::requireRepresentable);
             var resources = ResourceMessages.read(task.messages("resources"));
             var runAs = Optional.of(user).filter(named -> !named.isEmpty());
-            var secrets = new TreeMap<String, SecretReference>();
-            Stream.of(task.message("command"), launchedCommand(task))
-                    .flatMap(Optional::stream)
-                    .forEach(command -> secrets.putAll(secrets(command)));
             var builder = TaskInfo.builder(id, agentId);
+            SecretMessages.read(task, builder);
             task.message("command")
                     .ifPresent(
                             command -> builder.command(withoutSecrets(command).as(runAs)));
@@ -76,7 +71,6 @@ final class TaskMessages {
                     .data(task.bytes("data")
                             .filter(data -> task.has("executor"))
                             .orElse(Blob.EMPTY))
-                    .secrets(secrets)
                     .terminal(terminal(task))
                     .container(ContainerReader.read(task.message("container").map(TaskMessages::withoutShared)))
                     .sharedDirectories(sharedDirectories(task))
@@ -137,8 +131,8 @@ final class TaskMessages {
     }
 
     static CommandInfo command(Message command) {
-        if (!secrets(command).isEmpty()) {
-            throw unserved("secrets in the environment of a check", "Specify a plain value.");
+        if (variables(command).anyMatch(SecretMessages::isSecret)) {
+            throw unserved("secrets in the environment of a check", "A check inherits the variables of its task.");
         }
         return withoutSecrets(command);
     }
@@ -181,21 +175,8 @@ final class TaskMessages {
                 .message("command");
     }
 
-    private static Stream<Message> variables(Message command) {
+    static Stream<Message> variables(Message command) {
         return command.message("environment").stream().flatMap(all -> all.messages("variables").stream());
-    }
-
-    private static SortedMap<String, SecretReference> secrets(Message command) {
-        var secrets = new TreeMap<String, SecretReference>();
-        variables(command).filter(variable -> variable.has("secret")).forEach(variable -> {
-            var reference = variable.message("secret")
-                    .flatMap(secret -> secret.message("reference"))
-                    .orElseThrow(() -> unserved("inline secrets in the environment", "Specify a plain value."));
-            secrets.put(
-                    variable.text("name").orElseThrow(),
-                    new SecretReference(reference.text("name").orElseThrow(), reference.text("key")));
-        });
-        return secrets;
     }
 
     private static ExecutorInfo executor(Message executor, Optional<String> user) throws WireException {

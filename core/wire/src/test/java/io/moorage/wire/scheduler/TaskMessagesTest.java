@@ -58,6 +58,19 @@ class TaskMessagesTest {
     }
 
     @Test
+    void shouldReadSecretFilesAndPullCredentialsButNoInlineValue() throws Exception {
+        var part = "'container':{'type':'DOCKER','docker':{'image':'i'},"
+                + "'mesos':{'image':{'type':'DOCKER','docker':{'name':'i','config':{'reference':{'name':'login'}}}}},"
+                + "'volumes':[{'mode':'RO','container_path':'f','source':{'type':'SECRET','secret':%s}}]}";
+        var task = read(part.formatted("{'reference':{'name':'db','key':'pw'}}"));
+        assertThat(task.secretFiles()).containsEntry("f", new SecretReference("db", Optional.of("pw")));
+        assertThat(task.pullSecret().map(SecretReference::name)).contains("login");
+        assertThat(task.container().orElseThrow().volumes()).isEmpty();
+        assertThatThrownBy(() -> read(part.formatted("{'value':{'data':'eA=='}}")))
+                .hasMessageContaining("inline secrets");
+    }
+
+    @Test
     void shouldReadSharedDirectoriesOnlyInsideTheExecutorsSandbox() throws Exception {
         var part = "'container':{'type':'MESOS','volumes':[{'mode':'RW','container_path':'in',"
                 + "'source':{'sandbox_path':{'type':'PARENT','path':'data'}}}]}";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.model.AuthConfig;
+import io.moorage.api.Blob;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -25,16 +26,21 @@ final class DockerConfigFile {
     private static final Set<String> HUB_HOSTS = Set.of("docker.io", "index.docker.io", "registry-1.docker.io");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path file;
+    private final String source;
     private final JsonNode root;
 
     DockerConfigFile(Path file) throws IOException {
-        this.file = file;
+        source = "'" + file + "'";
         try (var in = Files.newInputStream(file)) {
-            root = parseObject(in.readNBytes(BYTES_MAX + 1), "'" + file + "'");
+            root = parseObject(in.readNBytes(BYTES_MAX + 1), source);
         } catch (AccessDeniedException e) {
             throw new IOException("'%s' is not readable by the agent".formatted(file), e);
         }
+    }
+
+    DockerConfigFile(Blob secret) throws IOException {
+        source = "the pull secret";
+        root = parseObject(secret.toBytes(), source);
     }
 
     /** Parses a JSON object. Errors never quote the content, because it holds passwords. */
@@ -86,7 +92,7 @@ final class DockerConfigFile {
             var login = decode(encoded).split(":", 2);
             if (login.length != 2) {
                 throw new IOException(
-                        "'auth' of '%s' in '%s' is not USER:PASSWORD in base64".formatted(registry, file));
+                        "'auth' of '%s' in %s is not USER:PASSWORD in base64".formatted(registry, source));
             }
             credentials.withUsername(login[0]).withPassword(login[1]);
         }

@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.docker.DockerContainer.Stage;
 import io.moorage.agent.runtime.process.ExecMarker;
+import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,11 +56,17 @@ public final class DockerContainerizer implements Containerizer {
 
     /** @param isolators in the order in which they are asked; none that works on processes of the host, such as cgroups: the engine has its own */
     public DockerContainerizer(DockerConfig config, List<Isolator> isolators) {
+        this(config, isolators, id -> Optional.empty());
+    }
+
+    /** Creates a runtime that pulls with the Docker configuration of a container, if it has one. */
+    public DockerContainerizer(
+            DockerConfig config, List<Isolator> isolators, Function<ContainerId, Optional<Blob>> pullConfigs) {
         this.config = config;
         this.engine = new DockerEngine(config.host(), config.callDeadline());
         this.isolators = new IsolatorChain(isolators);
         this.groups = new GroupNetworks(engine, config);
-        this.work = new EngineWork(engine, this.isolators, config, groups);
+        this.work = new EngineWork(engine, this.isolators, config, groups, pullConfigs);
     }
 
     @Override

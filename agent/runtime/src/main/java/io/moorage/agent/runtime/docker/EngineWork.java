@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limitation;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,13 +44,20 @@ final class EngineWork implements AutoCloseable {
     private final DockerStart starting;
     private final Images images;
     private final GroupNetworks groups;
+    private final Function<ContainerId, Optional<Blob>> pullConfigs;
     private final ExecutorService starters;
     private final ExecutorService pullers = threads("docker-pull-", PULLS_MAX);
     private final ExecutorService orders = threads("docker-order-", ORDERS_MAX);
     // One thread, so that smaller limits never overtake larger ones.
     private final ExecutorService growers = threads("docker-grow-", 1);
 
-    EngineWork(DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups) {
+    EngineWork(
+            DockerEngine engine,
+            IsolatorChain isolators,
+            DockerConfig config,
+            GroupNetworks groups,
+            Function<ContainerId, Optional<Blob>> pullConfigs) {
+        this.pullConfigs = pullConfigs;
         this.groups = groups;
         this.engine = engine;
         this.isolators = isolators;
@@ -105,7 +114,12 @@ final class EngineWork implements AutoCloseable {
         }
 
         private void pull(String image, boolean forced) throws InterruptedException {
-            patiently(() -> images.pull(image, Path.of(container.sandbox()), forced, progress)
+            patiently(() -> images.pull(
+                            image,
+                            Path.of(container.sandbox()),
+                            pullConfigs.apply(container.containerId()),
+                            forced,
+                            progress)
                     .ifPresentOrElse(
                             why -> outcome.accept(failed(why)),
                             () -> submit(starters, () -> patiently(() -> outcome.accept(run())))));

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.PullResponseItem;
+import io.moorage.api.Blob;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +43,8 @@ final class Images {
      * @param forced also when it is there
      * @return why it is not there, and what to do; empty if it is
      */
-    Optional<String> pull(String image, Path sandbox, boolean forced, Consumer<String> progress)
+    Optional<String> pull(
+            String image, Path sandbox, Optional<Blob> pullConfig, boolean forced, Consumer<String> progress)
             throws EngineUnavailableException {
         synchronized (pulls.computeIfAbsent(image, name -> new Object())) {
             if (!forced && present(image)) {
@@ -50,7 +52,9 @@ final class Images {
             }
             progress.accept("Pulling image '%s'.".formatted(image));
             try {
-                var login = credentials.find(image, sandbox);
+                var login = pullConfig.isPresent()
+                        ? RegistryCredentials.ofSecret(image, pullConfig.get())
+                        : credentials.find(image, sandbox);
                 return download(image, login, progress)
                         .flatMap(why -> missing(image, why + "; " + login.description()));
             } catch (IOException e) {

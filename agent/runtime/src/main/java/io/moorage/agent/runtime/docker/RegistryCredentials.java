@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.AuthConfig;
+import io.moorage.api.Blob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -69,6 +70,14 @@ final class RegistryCredentials {
         } catch (IOException e) {
             return new Login(Optional.empty(), "sent no credentials because " + e.getMessage() + note);
         }
+    }
+
+    /** Looks up the login in a task's pull secret, which replaces all other sources. */
+    static Login ofSecret(String image, Blob config) throws IOException {
+        var credentials = new DockerConfigFile(config).credentials(DockerConfigFile.registryOf(image));
+        return new Login(
+                credentials,
+                credentials.isPresent() ? "used the pull secret" : "the pull secret has no login for this registry");
     }
 
     private Optional<AuthConfig> ofAgent(String registry) throws IOException, InterruptedException {

@@ -66,9 +66,11 @@ final class IsolatedContainer {
         return checkpoint.commandPrefix();
     }
 
-    /** Returns whether a command on the host would escape the container's isolation, or miss its network or volumes. */
+    /** Returns whether a command on the host would escape the container's isolation, or miss its network, volumes or secrets. */
     boolean differsFromHost() {
         return checkpoint.modified()
+                || !config.task().secrets().isEmpty()
+                || !config.task().secretFiles().isEmpty()
                 || !config.networks().isEmpty()
                 || (!config.hasImage() && !HostVolumes.of(config).isEmpty());
     }

@@ -5,9 +5,11 @@ import static io.moorage.agent.runtime.docker.RegistryCredentialsTest.credential
 import static io.moorage.agent.runtime.docker.RegistryCredentialsTest.helper;
 import static io.moorage.agent.runtime.docker.RegistryCredentialsTest.login;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.github.dockerjava.api.model.AuthConfig;
 import io.moorage.agent.runtime.contract.Await;
+import io.moorage.api.Blob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,8 +56,17 @@ class PrivateRegistryTest {
                 var images = new Images(engine, DEADLINE, credentials(home));
                 checkLogins(
                         address,
-                        () -> images.pull(repository, sandbox, true, progress -> {})
+                        () -> images.pull(repository, sandbox, Optional.empty(), true, progress -> {})
                                 .orElse(""));
+                Function<String, Optional<String>> withSecret = config -> assertDoesNotThrow(() -> images.pull(
+                        repository, sandbox, Optional.of(Blob.utf8(config.replace('\'', '"'))), true, progress -> {}));
+                assertThat(withSecret.apply(login(address, PASSWORD))).isEmpty();
+                assertThat(withSecret.apply(login(address, "outdated")).orElseThrow())
+                        .contains("used the pull secret")
+                        .doesNotContain("outdated");
+                assertThat(withSecret.apply("hunter2").orElseThrow())
+                        .contains("not valid JSON")
+                        .doesNotContain("hunter2");
             } finally {
                 engine.streams().removeImageCmd(repository).withForce(true).exec();
             }

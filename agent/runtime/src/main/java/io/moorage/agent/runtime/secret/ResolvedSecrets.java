@@ -1,0 +1,42 @@
+package io.moorage.agent.runtime.secret;
+
+import io.moorage.api.Blob;
+import io.moorage.api.TaskInfo;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The secret values of one container, by their use. */
+record ResolvedSecrets(SortedMap<String, String> variables, SortedMap<String, Blob> files, Optional<Blob> pullConfig) {
+    static final int VARIABLE_BYTES_MAX = 256 * 1024;
+
+    /** Assigns values that are in the order of {@link TaskInfo#secretReferences}. */
+    static ResolvedSecrets of(TaskInfo task, List<Blob> values) throws IOException {
+        var next = values.iterator();
+        var variables = new TreeMap<String, String>();
+        int bytes = 0;
+        for (var name : task.secrets().keySet()) {
+            var value = next.next();
+            var text = value.toUtf8();
+            if (text.indexOf('\0') >= 0 || !Blob.utf8(text).equals(value)) {
+                throw new IOException(
+                        "the secret of variable '%s' is not UTF-8 text without NUL. Use a file".formatted(name));
+            }
+            bytes += value.length();
+            variables.put(name, text);
+        }
+        if (bytes > VARIABLE_BYTES_MAX) {
+            throw new IOException("its secret variables exceed %d bytes. Use files".formatted(VARIABLE_BYTES_MAX));
+        }
+        var files = new TreeMap<String, Blob>();
+        task.secretFiles().keySet().forEach(path -> files.put(path, next.next()));
+        return new ResolvedSecrets(variables, files, task.pullSecret().map(reference -> next.next()));
+    }
+
+    @Override
+    public String toString() {
+        return "ResolvedSecrets";
+    }
+}

@@ -1,0 +1,115 @@
+package io.moorage.agent.runtime.secret;
+
+import io.moorage.agent.runtime.HostUser;
+import io.moorage.api.Blob;
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The secret files of an agent's containers, each container's in its own directory on tmpfs. */
+public final class SecretFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(SecretFiles.class);
+    private static final Path TMPFS = Path.of("/dev/shm");
+
+    private final String prefix;
+
+    public SecretFiles(Path agentData) {
+        this("moorage-secrets-"
+                + UUID.nameUUIDFromBytes(
+                        agentData.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8))
+                + "-");
+    }
+
+    private SecretFiles(String prefix) {
+        this.prefix = prefix;
+    }
+
+    SecretFiles ofRuntime(String name) {
+        return new SecretFiles(prefix + name + "-");
+    }
+
+    /** Writes the files, and returns the volumes that put them at their paths. */
+    List<ContainerInfo.Volume> write(ContainerConfig container, Map<String, Blob> byPath, Optional<HostUser> user)
+            throws IOException {
+        if (!Files.isDirectory(TMPFS) || !Files.getFileStore(TMPFS).type().equals("tmpfs")) {
+            throw new IOException("secret files need a tmpfs at " + TMPFS);
+        }
+        // This fails if another user has taken the name.
+        var directory = Files.createDirectory(
+                directory(container.containerId()),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        var volumes = new ArrayList<ContainerInfo.Volume>();
+        for (var entry : byPath.entrySet()) {
+            var file = Files.write(
+                    directory.resolve(Integer.toString(volumes.size())),
+                    entry.getValue().toBytes());
+            // Any user of a container may read the file. Its mount bypasses the directory, which keeps host users out.
+            Files.setPosixFilePermissions(
+                    file, PosixFilePermissions.fromString(container.hasImage() ? "r--r--r--" : "r--------"));
+            if (user.isPresent()) {
+                user.get().own(file);
+            }
+            // A writable volume of a process is a link, which needs no privileges.
+            volumes.add(new ContainerInfo.Volume(file.toString(), entry.getKey(), container.hasImage()));
+        }
+        if (user.isPresent()) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+        }
+        return volumes;
+    }
+
+    /** Deletes the files of all other containers. */
+    public void retain(Collection<ContainerId> containers) {
+        var kept = containers.stream().map(this::directory).collect(Collectors.toSet());
+        try (var directories = Files.newDirectoryStream(TMPFS, prefix + "*")) {
+            for (var directory : directories) {
+                if (!kept.contains(directory)) {
+                    delete(directory);
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot list '{}'.", TMPFS, e);
+        }
+    }
+
+    void delete(ContainerId id) {
+        delete(directory(id));
+    }
+
+    private static void delete(Path directory) {
+        try {
+            // Another user could replace a directory of their own with a link.
+            if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
+                            .equals(Files.getOwner(Path.of("/proc/self")))) {
+                try (var files = Files.newDirectoryStream(directory)) {
+                    for (var file : files) {
+                        Files.deleteIfExists(file);
+                    }
+                }
+                Files.deleteIfExists(directory);
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot delete the secret files in '{}': {}", directory, e.toString());
+        }
+    }
+
+    private Path directory(ContainerId id) {
+        return TMPFS.resolve(prefix + id.value());
+    }
+}

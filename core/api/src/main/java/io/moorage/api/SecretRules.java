@@ -1,0 +1,76 @@
+package io.moorage.api;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The rules for the names of secrets and the places where tasks receive them. Each method returns an error message. */
+public final class SecretRules {
+    /** The number of variables, files and pull credentials that one task can take from secrets. */
+    public static final int USES_MAX = 64;
+
+    private static final int LENGTH_MAX = 256;
+    private static final Pattern NAME = Pattern.compile("/?\\w[\\w.-]*(/\\w[\\w.-]*)*");
+
+    /** The agent passes variables that a shell cannot set on a command line, where other users could read them. */
+    private static final Pattern VARIABLE =
+            Pattern.compile("(?!(E?UID|PPID|SHELLOPTS|BASHOPTS|BASH_VERSINFO|_)$)[A-Za-z_]\\w*");
+
+    private SecretRules() {}
+
+    public static Optional<String> nameProblem(String name) {
+        return unless(
+                name.length() <= LENGTH_MAX && NAME.matcher(name).matches(),
+                "Invalid secret name '%.60s'. Use up to 256 letters, digits, '_', '.', '-' and '/'; no segment may be empty or start with '.' or '-'."
+                        .formatted(name));
+    }
+
+    public static Optional<String> variableProblem(String name) {
+        return unless(
+                VARIABLE.matcher(name).matches(),
+                "Variable '%.60s' cannot hold a secret. Use a name that a shell can set, such as DB_PASSWORD."
+                        .formatted(name));
+    }
+
+    public static Optional<String> fileProblem(String path, boolean hasImage) {
+        var relative = hasImage && path.startsWith("/") ? path.substring(1) : path;
+        return unless(
+                path.indexOf('\0') < 0
+                        && !Set.of("stdout", "stderr").contains(path)
+                        && Stream.of(relative.split("/", -1)).noneMatch(Set.of("", ".", "..")::contains),
+                "Cannot put a secret at '%.60s'. Name a new file in the sandbox without '.' or '..' segments; an absolute path needs an image."
+                        .formatted(path));
+    }
+
+    /** Checks all uses of secrets by a task, or by its custom executor. */
+    public static Optional<String> problem(TaskInfo task) {
+        var references = task.secretReferences();
+        if (references.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasImage = task.executor()
+                .filter(ExecutorInfo::custom)
+                .map(ExecutorInfo::container)
+                .orElse(task.container())
+                .filter(ContainerInfo::hasImage)
+                .isPresent();
+        return Stream.of(
+                        Stream.of(
+                                countProblem(references.size()),
+                                unless(hasImage || task.pullSecret().isEmpty(), "Pull credentials need an image.")),
+                        references.stream().map(reference -> nameProblem(reference.name())),
+                        task.secrets().keySet().stream().map(SecretRules::variableProblem),
+                        task.secretFiles().keySet().stream().map(path -> fileProblem(path, hasImage)))
+                .flatMap(problems -> problems.flatMap(Optional::stream))
+                .findFirst();
+    }
+
+    public static Optional<String> countProblem(int uses) {
+        return unless(uses <= USES_MAX, "Too many uses of secrets: %d (limit %d).".formatted(uses, USES_MAX));
+    }
+
+    private static Optional<String> unless(boolean valid, String problem) {
+        return valid ? Optional.empty() : Optional.of(problem);
+    }
+}

@@ -1,0 +1,111 @@
+package io.moorage.master.secrets;
+
+import io.moorage.endpoints.BoundedBody;
+import io.moorage.engine.change.StoredSecret;
+import io.moorage.engine.state.Decided;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.Peers;
+import io.moorage.trust.Keyring;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies keys to the members that lack them, because masters without a cluster secret each generate their own. Keys are
+ * only pushed to members; no route returns one.
+ */
+public final class KeyExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
+    private static final String PATH = Peers.PATH + "/keys";
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int BODY_BYTES_MAX = 1024;
+
+    private final Vertx vertx;
+    private final Peers peers;
+    private final Keyring keys;
+    private final Supplier<Decided> decided;
+    private final HttpClient client;
+
+    public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Supplier<Decided> decided) {
+        this.vertx = vertx;
+        this.peers = peers;
+        this.keys = keys;
+        this.decided = decided;
+        client = vertx.createHttpClient(peers.clientOptions());
+    }
+
+    /** Mounts the routes, which must follow the guard of {@link Peers#PATH}. */
+    public void mount(Router router) {
+        router.get(PATH).handler(context -> context.json(new JsonArray(keys.ids())));
+        router.put(PATH)
+                .handler(context -> BoundedBody.read(
+                        vertx,
+                        context.request(),
+                        BODY_BYTES_MAX,
+                        body -> vertx.executeBlocking(() -> {
+                                    keys.importKey(body.toString());
+                                    return new JsonObject();
+                                })
+                                .onSuccess(context::json)
+                                .onFailure(error -> {
+                                    LOG.warn("Cannot import the key of another master: {}", error.getMessage());
+                                    context.response().setStatusCode(400).end();
+                                })));
+    }
+
+    /** Sends the keys of stored secrets. Never fails: an unreachable master gets them from a later call. */
+    public Future<?> shareUsed() {
+        return share(decided.get().secrets().values().stream()
+                .map(StoredSecret::keyId)
+                .collect(Collectors.toSet()));
+    }
+
+    /** Sends the key of new secrets. Never fails. */
+    public Future<?> shareCurrent() {
+        return share(Set.of(keys.currentId()));
+    }
+
+    private Future<?> share(Set<String> ids) {
+        return ids.isEmpty()
+                ? Future.succeededFuture()
+                : Future.join(peers.others().stream()
+                                .map(master -> share(ids, master))
+                                .toList())
+                        .onFailure(error -> LOG.debug("Cannot send keys to every master: {}", error.toString()))
+                        .otherwiseEmpty();
+    }
+
+    private Future<?> share(Set<String> ids, MasterAddress master) {
+        return send(master, HttpMethod.GET, "")
+                .map(Buffer::toJsonArray)
+                .compose(known -> Future.join(ids.stream()
+                        .filter(id -> !known.contains(id))
+                        .flatMap(id -> keys.exportKey(id).stream())
+                        .map(key -> send(master, HttpMethod.PUT, key))
+                        .toList()));
+    }
+
+    private Future<Buffer> send(MasterAddress master, HttpMethod method, String text) {
+        return client.request(master.request(PATH).setMethod(method).setTimeout(TIMEOUT_MILLIS))
+                .compose(request -> {
+                    var body = request.response()
+                            .expecting(HttpResponseExpectation.SC_OK)
+                            .compose(HttpClientResponse::body);
+                    return request.end(text).compose(sent -> body);
+                })
+                .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+}

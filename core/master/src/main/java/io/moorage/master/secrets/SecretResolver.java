@@ -1,0 +1,152 @@
+package io.moorage.master.secrets;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
+import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskState;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.link.ToAgent;
+import io.moorage.link.ToMaster;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gives an agent the secrets of a task that is starting on it. Values never pass through the engine. Thread-safe. */
+public final class SecretResolver {
+    /** A secret that keeps a task from starting. The name is spelled as in the task. */
+    public record Wait(TaskKey task, AgentId agentId, Role role, String name, String message) {}
+
+    private final Supplier<ClusterState> state;
+    private final SecretCipher cipher;
+    private final ExternalStores stores;
+    private final Map<TaskKey, List<Wait>> waits = new ConcurrentHashMap<>();
+
+    public SecretResolver(Supplier<ClusterState> state, SecretCipher cipher, ExternalStores stores) {
+        this.state = state;
+        this.cipher = cipher;
+        this.stores = stores;
+    }
+
+    /** Returns all values or none. Blocks. */
+    public ToAgent.SecretValues resolve(AgentId agentId, ToMaster.ResolveSecrets request) {
+        var task = requester(agentId, request).orElse(null);
+        if (task == null) {
+            return new ToAgent.SecretValues(
+                    request.requestId(),
+                    List.of(),
+                    "Waiting for secrets: the master has no such starting task on this agent.");
+        }
+        var values = new ArrayList<Blob>();
+        var missing = new LinkedHashSet<Wait>();
+        for (var reference : request.references()) {
+            var id = new SecretId(task.role(), reference.name());
+            try {
+                var value = read(id);
+                values.add(
+                        reference.key().isPresent()
+                                ? entry(value, reference.key().get())
+                                : value);
+            } catch (IOException e) {
+                missing.add(new Wait(
+                        task.key(),
+                        agentId,
+                        task.role(),
+                        reference.name(),
+                        "Waiting for %s: %s.".formatted(id, e.getMessage())));
+            }
+        }
+        if (missing.isEmpty()) {
+            waits.remove(task.key());
+            return new ToAgent.SecretValues(request.requestId(), values, "");
+        }
+        waits.put(task.key(), List.copyOf(missing));
+        return new ToAgent.SecretValues(
+                request.requestId(),
+                List.of(),
+                missing.stream().map(Wait::message).collect(Collectors.joining(" ")));
+    }
+
+    public List<Wait> waiting() {
+        prune();
+        return waits.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Deletes the records of tasks that are no longer starting. */
+    public void prune() {
+        waits.values().removeIf(all -> {
+            var task = tasks(all.getFirst().agentId()).get(all.getFirst().task());
+            return task == null || !starting(task);
+        });
+    }
+
+    private Optional<LiveTask> requester(AgentId agentId, ToMaster.ResolveSecrets request) {
+        var tasks = tasks(agentId);
+        var key = request.task();
+        var candidates = request.executor()
+                ? tasks.values().stream()
+                        .filter(task -> task.key().frameworkId().equals(key.frameworkId())
+                                && task.info()
+                                        .executor()
+                                        .filter(info -> info.executorId()
+                                                .value()
+                                                .equals(key.taskId().value()))
+                                        .isPresent())
+                : Stream.ofNullable(tasks.get(key));
+        return candidates
+                .filter(task -> starting(task) && task.info().secretReferences().equals(request.references()))
+                .findFirst();
+    }
+
+    private Map<TaskKey, LiveTask> tasks(AgentId agentId) {
+        var current = state.get();
+        return current.decided()
+                .agent(agentId)
+                .flatMap(current.live()::agent)
+                .<Map<TaskKey, LiveTask>>map(LiveAgent::tasks)
+                .orElse(Map.of());
+    }
+
+    private static boolean starting(LiveTask task) {
+        return task.latest() == TaskState.TASK_STAGING || task.latest() == TaskState.TASK_STARTING;
+    }
+
+    private Blob read(SecretId id) throws IOException {
+        var stored = state.get().decided().secrets().get(id);
+        if (stored != null) {
+            return cipher.decrypt(stored)
+                    .orElseThrow(() -> new IOException(
+                            "this master lacks its key. Restore the master's key file, or set the secret again"));
+        }
+        var role = id.role().equals(Role.DEFAULT) ? "" : " --role " + id.role().value();
+        return stores.read(id)
+                .orElseThrow(() ->
+                        new IOException("it does not exist. Run 'moor secret set %s%s'".formatted(id.name(), role)));
+    }
+
+    private static Blob entry(Blob value, String key) throws IOException {
+        var problem = "it is not a JSON object with the string '%.60s'".formatted(key);
+        try {
+            if (Json.decodeValue(value.toUtf8()) instanceof JsonObject json
+                    && json.getValue(key) instanceof String text) {
+                return Blob.utf8(text);
+            }
+        } catch (DecodeException ignored) {
+            // The parser's message quotes the value.
+        }
+        throw new IOException(problem);
+    }
+}

@@ -1,0 +1,49 @@
+package io.moorage.master.secrets;
+
+import io.moorage.engine.change.StoredSecret;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.trust.Keyring;
+import io.vertx.core.Vertx;
+import java.util.Optional;
+
+/** The secret handling of one master. */
+public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange exchange) {
+    private static final long INTERVAL_MILLIS = 2_000;
+    private static final int REENCRYPTIONS_MAX = 100;
+    private static final Ticket UNANSWERED = new Ticket(0);
+
+    /** Creates the parts and starts their periodic work, which stops with Vert.x. */
+    public static Secrets start(
+            Vertx vertx, MasterLoop loop, Keyring keys, KeyExchange exchange, ExternalStores stores) {
+        var cipher = new SecretCipher(keys);
+        var secrets =
+                new Secrets(cipher, new SecretResolver(() -> loop.published().state(), cipher, stores), exchange);
+        vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
+            secrets.resolver().prune();
+            exchange.shareUsed();
+        });
+        return secrets;
+    }
+
+    /** Keeps moving secrets to the current key, so that the cluster secret alone can restore a backup. */
+    public void startReencryption(Vertx vertx, MasterLoop loop) {
+        vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
+            var published = loop.published();
+            published
+                    .epoch()
+                    .ifPresent(epoch -> published.state().decided().secrets().values().stream()
+                            .filter(old -> !old.keyId().equals(cipher.keys().currentId()))
+                            .flatMap(old -> reencryption(old).stream())
+                            .limit(REENCRYPTIONS_MAX)
+                            .forEach(command -> loop.offer(epoch, command)));
+        });
+    }
+
+    private Optional<Command> reencryption(StoredSecret old) {
+        return cipher.decrypt(old)
+                .map(value -> new Command.SetSecret(
+                        UNANSWERED, cipher.encrypt(old.id(), value, old.updatedAt()), Optional.of(old)));
+    }
+}

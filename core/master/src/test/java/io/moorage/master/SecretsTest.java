@@ -1,0 +1,134 @@
+package io.moorage.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.master.http.HttpConfig;
+import io.moorage.master.identity.Acls;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.Keyring;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SecretsTest {
+    private static final String ROOT = "/moorage/v1/secrets";
+    private static final String BODY = "{\"value\":\"hunter2\"}";
+
+    @TempDir
+    private Path data;
+
+    @Test
+    void shouldConfineTenantsAndNeverRepeatAValue() throws IOException {
+        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            var issued = ops.ask(
+                    "POST", "/moorage/v1/tokens", "{\"principal\":\"r\",\"ttlSeconds\":600,\"roles\":[\"red\"]}");
+            var red = Asker.bearer(master, new JsonObject(issued.body()).getString("token"));
+
+            expect(200, ops, "PUT", "/theirs?role=blue", BODY);
+            expect(200, red, "PUT", "/db/pw", BODY);
+            expect(403, red, "PUT", "/theirs?role=blue", BODY);
+            expect(403, red, "DELETE", "/theirs?role=blue", "");
+            expect(403, red, "DELETE", "/absent?role=blue", "");
+            for (var path : List.of("/", "/a%20b", "/.a", "/a?role=-")) {
+                expect(400, red, "PUT", path, BODY);
+            }
+            for (var body : List.of(
+                    "hunter2",
+                    "{}",
+                    "{\"value\":\"\"}",
+                    "{\"value\":[\"hunter2\"]}",
+                    "{\"base64\":\"hunter2!\"}",
+                    BODY.replace("2", "2".repeat(65_536)))) {
+                expect(400, red, "PUT", "/a", body);
+            }
+
+            assertThat(red.json(ROOT).encode()).contains("db/pw").doesNotContain("theirs", "hunter2");
+            expect(200, ops, "DELETE", "/db/pw?role=red", "");
+            expect(404, red, "DELETE", "/db/pw", "");
+            assertThat(data.resolve("audit.log"))
+                    .content()
+                    .contains("\"role\":\"red\"")
+                    .doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldKeepAGeneratedKeyWhenOneMasterGrowsToThree() throws IOException {
+        var places = SeveralMasters.freePlaces(3);
+        var configs = new ArrayList<MasterConfig>();
+        for (var place : places) {
+            configs.add(RunningMaster.config(data.resolve("m" + place.port()), Map.of())
+                    .listeningOn(HttpConfig.on(place.host(), place.port())));
+        }
+        try (var first = RunningMaster.start(configs.get(0));
+                var second = new RunningMaster(Master.start(configs.get(1).joining(places.subList(0, 1))));
+                var third = new RunningMaster(Master.start(configs.get(2).joining(places.subList(0, 1))))) {
+            expect(200, Asker.nobody(first), "PUT", "/db", BODY);
+            for (var place : places.subList(1, 3)) {
+                Eventually.so(
+                        "the master is added",
+                        () -> Asker.nobody(first)
+                                        .ask("PUT", "/moorage/v1/masters/" + place, "")
+                                        .statusCode()
+                                == 200);
+            }
+
+            first.master.close();
+
+            for (var master : List.of(second, third)) {
+                Eventually.so(
+                        "the new leader has the key",
+                        () -> master.get(ROOT).body().contains("\"keyAvailable\":true"));
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldMoveSecretsToTheKeyOfANewClusterSecret() throws Exception {
+        var config = RunningMaster.config(data, Map.of());
+        try (var master = RunningMaster.start(config)) {
+            expect(200, Asker.nobody(master), "PUT", "/db", BODY);
+        }
+        var file = data.resolve("cluster.secret");
+        var keyId = new Keyring(ClusterSecret.create(file), Optional.empty(), data.resolve("none")).currentId();
+
+        var secured = RunningMaster.start(config.asking(IdentityConfig.OPEN.with(file)));
+        try (secured) {
+            Eventually.so(
+                    "the secret has the new key",
+                    () -> new ProcessBuilder(
+                                            "grep",
+                                            "-rq",
+                                            keyId,
+                                            data.resolve("registry").toString())
+                                    .start()
+                                    .waitFor()
+                            == 0);
+        }
+
+        try (var withoutKey = RunningMaster.start(config)) {
+            assertThat(withoutKey.get(ROOT).body()).contains("\"keyAvailable\":false");
+        }
+    }
+
+    private static void expect(int status, Asker caller, String method, String path, String body) {
+        var response = caller.ask(method, ROOT + path, body);
+        assertThat(response.statusCode())
+                .as("%s %s: %s", method, path, response.body())
+                .isEqualTo(status);
+        assertThat(response.body()).doesNotContain("hunter2");
+    }
+}
