@@ -10,6 +10,8 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Kill;
 import io.moorage.api.scheduler.SchedulerCall.Reconcile;
 import io.moorage.api.scheduler.SchedulerCall.TaskReference;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.tenancy.Requester;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -25,13 +27,24 @@ import java.util.Optional;
 public final class Turn {
     private final Instant now;
     private final Entropy entropy;
+    private final Requester caller;
     private final List<SchedulerCall> calls = new ArrayList<>();
 
     public Turn(Delivery delivery) {
-        this(delivery.now(), delivery.entropy());
+        this(
+                delivery.now(),
+                delivery.entropy(),
+                delivery.event() instanceof SchedulerEvent.Requested requested
+                        ? requested.request().caller()
+                        : Requester.UNRESTRICTED);
     }
 
     public Turn(Instant time, long randomBits) {
+        this(time, randomBits, Requester.UNRESTRICTED);
+    }
+
+    private Turn(Instant time, long randomBits, Requester caller) {
+        this.caller = caller;
         // Times are stored and shown in milliseconds; what is compared must be what is stored.
         now = time.truncatedTo(ChronoUnit.MILLIS);
         entropy = new Entropy(randomBits);
@@ -40,6 +53,11 @@ public final class Turn {
     /** Returns the time of the event, truncated to milliseconds. */
     public Instant now() {
         return now;
+    }
+
+    /** Returns the caller if the event is an HTTP request, and an unrestricted one otherwise. */
+    public Requester caller() {
+        return caller;
     }
 
     public Entropy entropy() {

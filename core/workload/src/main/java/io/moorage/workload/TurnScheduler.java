@@ -18,12 +18,14 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerEvent.Requested;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.json.JsonText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -116,8 +118,18 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         return Optional.empty();
     }
 
+    /** Returns the caller's stored workloads that violate the launch policy, with the reasons, for {@code moor doctor}. */
+    protected Map<String, String> violations(Turn turn) {
+        return Map.of();
+    }
+
     private Response explain(Turn turn, String rest) {
         var id = rest.substring(rest.indexOf('/') + 1); // the first segment is the plugin
+        if (id.isEmpty()) {
+            var json = JsonText.object();
+            violations(turn).forEach(json.putObject("violations")::put);
+            return Answer.json(200, json);
+        }
         return waiting(turn, id)
                 .map(work -> Answer.json(200, work))
                 .orElseGet(() -> Answer.message(404, "No workload with id '%s' exists.".formatted(id)));

@@ -2,6 +2,8 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
+import io.moorage.api.format.Compatible;
+import io.moorage.api.tenancy.Requester;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,15 +17,30 @@ import java.util.Map;
  * @param query the decoded parameters, each with all its values in order
  * @param headers the last value of each header, by lower-case name
  * @param body the body; requests with more than {@link #BODY_BYTES_MAX} bytes never reach the scheduler
+ * @param caller the authenticated caller; see {@link SchedulerDescription#withTenancy}
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public record Request(
-        String method, String path, Map<String, List<String>> query, Map<String, String> headers, Blob body) {
+        String method,
+        String path,
+        Map<String, List<String>> query,
+        Map<String, String> headers,
+        Blob body,
+
+        @Compatible("An older plugin host cannot load a plugin that declares tenancy.")
+        Requester caller) {
     public static final int BODY_BYTES_MAX = 8 * 1024 * 1024;
 
     public Request {
         query = Collections.unmodifiableMap(new LinkedHashMap<>(query));
         headers = Map.copyOf(headers);
+        caller = caller == null ? Requester.UNRESTRICTED : caller;
+    }
+
+    /** Creates a request of an unrestricted caller. */
+    public Request(
+            String method, String path, Map<String, List<String>> query, Map<String, String> headers, Blob body) {
+        this(method, path, query, headers, body, Requester.UNRESTRICTED);
     }
 }

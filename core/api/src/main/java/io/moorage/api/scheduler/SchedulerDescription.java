@@ -3,6 +3,7 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.format.Compatible;
+import io.moorage.api.tenancy.Tenancy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,5 +65,13 @@ public record SchedulerDescription(
     public List<String> servedPaths() {
         return Stream.concat(pathPrefixes.stream(), kinds.stream().map(kind -> WORKLOADS_PATH + "/" + kind))
                 .toList();
+    }
+
+    /**
+     * Returns a copy whose routes are open to tokens that are confined to roles. The scheduler must limit every request
+     * to the roles of {@link Request#caller}, and apply that caller's launch policy to each workload that it accepts.
+     */
+    public SchedulerDescription withTenancy() {
+        return new SchedulerDescription(Tenancy.declare(framework), pathPrefixes, kinds, page);
     }
 }

@@ -4,6 +4,9 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
+import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.TaskSpec;
+import java.util.Optional;
 
 /**
  * An authorized request to create, update, scale or remove one workload.
@@ -20,5 +23,14 @@ public record Change(Turn turn, String id, Role role, Call call) {
     /** Returns whether the user asked to delete the workload's data together with the workload. */
     public boolean purge() {
         return call.flag("purge", false);
+    }
+
+    /** Returns the specification to store, with its default user, or rejects it for violating the launch policy. */
+    public TaskSpec admit(TaskSpec spec) {
+        var admission = Admission.of(turn.caller(), spec.withIdentity(role, spec.user()), Optional.empty());
+        if (admission.rejection().isPresent()) {
+            throw new RejectedException(403, admission.rejection().get());
+        }
+        return admission.spec();
     }
 }

@@ -43,7 +43,9 @@ public abstract class ForwardingKind implements WorkloadKind {
         flags.forEach((name, value) -> query.put(name, List.of(value.toString())));
         var original = change.call().request();
         var response = api.apply(
-                change.turn(), new Request(method, path, query, original.headers(), Blob.utf8(JsonText.print(body))));
+                change.turn(),
+                new Request(
+                        method, path, query, original.headers(), Blob.utf8(JsonText.print(body)), original.caller()));
         if (response.status() >= 400) {
             throw new RejectedException(response);
         }

@@ -14,6 +14,7 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.SpecReader;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,8 @@ public final class KindRoutes {
     }
 
     private boolean visible(Workload workload) {
-        return call.parameter("role").map(workload.role().value()::equals).orElse(true);
+        return turn.caller().owns(workload.role())
+                && call.parameter("role").map(workload.role().value()::equals).orElse(true);
     }
 
     private Response list() {
@@ -105,7 +107,13 @@ public final class KindRoutes {
         var named = SpecReader.role(definition);
         requireValid();
         var existing = kind.summary(turn, id);
-        var role = named.or(() -> existing.map(Workload::role)).orElse(Role.DEFAULT);
+        if (existing.isPresent() && !turn.caller().owns(existing.get().role())) {
+            throw new RejectedException(409, Admission.taken(id));
+        }
+        var role = named.or(() -> existing.map(Workload::role)).orElseGet(turn.caller()::defaultRole);
+        turn.caller().violation(role).ifPresent(message -> {
+            throw new RejectedException(403, message);
+        });
         if (!role.equals(Role.DEFAULT)) {
             json.put("role", role.value());
         }

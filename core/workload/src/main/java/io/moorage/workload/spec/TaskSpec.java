@@ -2,6 +2,7 @@ package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
+import io.moorage.api.Role;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import java.util.List;
@@ -40,5 +41,20 @@ public record TaskSpec(
     /** Returns whether placement depends on where the workload's other tasks run. */
     public boolean dependsOnPeers() {
         return !constraints.isEmpty() && constraints.stream().anyMatch(Constraint::dependsOnPeers);
+    }
+
+    /** Returns a copy with the given role and user. */
+    public TaskSpec withIdentity(Role role, Optional<String> otherUser) {
+        return new TaskSpec(
+                command,
+                env,
+                fetch,
+                otherUser,
+                executor,
+                container,
+                network,
+                sizes,
+                new RoleClaim(role, claim.reserved()),
+                constraints);
     }
 }

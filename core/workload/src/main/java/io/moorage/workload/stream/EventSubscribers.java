@@ -43,7 +43,8 @@ public final class EventSubscribers {
             Predicate<ServerSentEvent> wanted,
             List<ServerSentEvent> backlog) {
         var id = requested.requestId();
-        var filter = wanted;
+        var caller = requested.request().caller();
+        var filter = wanted.and(event -> caller.owns(event.role()));
         filters.put(id, filter);
         turn.io(new IoCall.OpenStream(id, HEADERS));
         backlog.stream().filter(filter).forEach(event -> write(turn, List.of(id), event));

@@ -1,0 +1,136 @@
+package io.moorage.api.tenancy;
+
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The launch policy of one role.
+ *
+ * @param defaultUser the user of tasks that name none; empty for the {@link RoleUser}
+ * @param lists the allowed values by rule name, where {@code *} allows all; a missing rule has its default
+ */
+@Experimental(since = "0.2")
+public record LaunchRules(
+        Optional<String> defaultUser, boolean privileged, boolean exec, Map<String, List<String>> lists) {
+    /** The rules that list values, with their defaults. */
+    public static final Map<String, List<String>> LISTS = Map.of(
+            "users",
+            List.of(),
+            "host_paths",
+            List.of(),
+            "read_only_host_paths",
+            List.of(),
+            "file_uris",
+            List.of(),
+            "networks",
+            List.of(),
+            "devices",
+            List.of("*"),
+            "docker_parameters",
+            List.of(
+                    "add-host",
+                    "cap-drop",
+                    "dns",
+                    "dns-search",
+                    "entrypoint",
+                    "env",
+                    "hostname",
+                    "init",
+                    "read-only",
+                    "shm-size",
+                    "stop-signal",
+                    "workdir"));
+
+    /** The rules of a confined caller to whom the operator granted nothing. */
+    public static final LaunchRules RESTRICTED = new LaunchRules(Optional.empty(), false, true, Map.of());
+
+    private static final Pattern REMOTE_URI = Pattern.compile("(?i)(https?|ftp)://");
+    /** Excludes escapes, queries and parent directories, so that the fetcher reads the path that was checked. */
+    private static final Pattern PLAIN_FILE = Pattern.compile("(?:file://)?(?!.*/\\.\\.(?:/|$))(/[\\w./+=@,~-]*)");
+
+    public LaunchRules {
+        lists = Map.copyOf(lists);
+    }
+
+    /** Returns whether a rule lists the value. */
+    public boolean allows(String rule, String value) {
+        return values(rule).contains("*") || values(rule).contains(value);
+    }
+
+    private List<String> values(String rule) {
+        return lists.getOrDefault(rule, LISTS.getOrDefault(rule, List.of()));
+    }
+
+    /** A rule and the setting that it forbids. */
+    record Violation(String rule, String subject) {}
+
+    List<Violation> violations(ProcessAccess process, Predicate<String> ownUser) {
+        var found = new ArrayList<Violation>();
+        var user = process.account().equals(ProcessAccess.ROOT) ? ProcessAccess.ROOT : process.user();
+        if (!ownUser.test(user) && !allowsUser(user)) {
+            found.add(new Violation("users", "user '%s'".formatted(user)));
+        }
+        process.container().ifPresent(container -> checkContainer(container, found));
+        for (var uri : process.command().uris()) {
+            if (!allowsUri(uri.value())) {
+                found.add(new Violation("file_uris", "fetching '%s'".formatted(uri.value())));
+            }
+        }
+        // The agent cannot become a user of the image, so it would unpack the archives as root.
+        if (process.hasImage()
+                && !process.command().uris().isEmpty()
+                && RoleUser.id(user).isEmpty()
+                && !allowsUser(ProcessAccess.ROOT)) {
+            found.add(new Violation(
+                    "users", "root, which fetches the files of a container with user '%s'".formatted(user)));
+        }
+        process.resources().stream()
+                .map(resource -> resource.name())
+                .filter(name -> !Resources.BUILT_IN.contains(name))
+                .forEach(name -> require("devices", name, found));
+        return found;
+    }
+
+    private void checkContainer(ContainerInfo container, List<Violation> found) {
+        if (container.privileged() && !privileged) {
+            found.add(new Violation("privileged", "a privileged container"));
+        }
+        // Paths must match exactly: below a writable directory, a task could plant a link to any other.
+        container.volumes().stream()
+                .filter(volume -> !(volume.readOnly() && allows("read_only_host_paths", volume.hostPath())))
+                .forEach(volume -> require("host_paths", volume.hostPath(), found));
+        container.parameters().stream()
+                .map(ContainerInfo.Parameter::key)
+                .filter(key -> !key.equals(ProcessAccess.USER_PARAMETER))
+                .forEach(key -> require("docker_parameters", key, found));
+        container.networks().forEach(network -> require("networks", network.name(), found));
+    }
+
+    private void require(String rule, String value, List<Violation> found) {
+        if (!allows(rule, value)) {
+            found.add(new Violation(rule, "'%s'".formatted(value)));
+        }
+    }
+
+    private boolean allowsUser(String user) {
+        return allows("users", user) || defaultUser.equals(Optional.of(user));
+    }
+
+    private boolean allowsUri(String uri) {
+        if (REMOTE_URI.matcher(uri).lookingAt() || values("file_uris").contains("*")) {
+            return true;
+        }
+        var file = PLAIN_FILE.matcher(uri);
+        return file.matches()
+                && values("file_uris").stream()
+                        .anyMatch(allowed ->
+                                (file.group(1) + "/").startsWith(allowed.endsWith("/") ? allowed : allowed + "/"));
+    }
+}

@@ -1,0 +1,98 @@
+package io.moorage.api.tenancy;
+
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskInfo;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The settings of a task or executor that determine its access to the host. */
+record ProcessAccess(CommandInfo command, Optional<ContainerInfo> container, Resources resources) {
+    static final String ROOT = "root";
+    static final String USER_PARAMETER = "user";
+    private static final Pattern ROOT_ID = Pattern.compile("[+-]?0*");
+
+    static ProcessAccess of(TaskInfo task) {
+        return new ProcessAccess(task.command(), task.container(), task.resources());
+    }
+
+    static ProcessAccess of(ExecutorInfo executor) {
+        return new ProcessAccess(executor.command(), executor.container(), executor.resources());
+    }
+
+    /** Returns the task and its executor. Either may have no process of its own, and then shares the other's user. */
+    static Stream<ProcessAccess> all(TaskInfo task) {
+        var own = of(task);
+        if (task.executor().isEmpty()) {
+            return Stream.of(own);
+        }
+        var executor = of(task.executor().get());
+        return task.executor().get().custom()
+                ? Stream.of(executor, own.withDefault(executor.user()))
+                : Stream.of(own, executor.withDefault(own.user()));
+    }
+
+    boolean hasImage() {
+        return container.filter(ContainerInfo::hasImage).isPresent();
+    }
+
+    /** Returns the user as written, or an empty string. Docker uses the last parameter and ignores the command's. */
+    String user() {
+        return hasImage()
+                ? container.orElseThrow().parameters().stream()
+                        .filter(parameter -> parameter.key().equals(USER_PARAMETER))
+                        .map(ContainerInfo.Parameter::value)
+                        .reduce("", (earlier, later) -> later)
+                : command.user().orElse("");
+    }
+
+    /** Returns the user without its group. No user and UID 0 count as root. */
+    String account() {
+        var name = user().split(":", 2)[0];
+        return ROOT_ID.matcher(name).matches() ? ROOT : name;
+    }
+
+    ProcessAccess withDefault(String user) {
+        if (!user().isEmpty()) {
+            return this;
+        }
+        if (!hasImage()) {
+            return new ProcessAccess(command.as(Optional.of(user)), container, resources);
+        }
+        var old = container.orElseThrow();
+        var parameters = new ArrayList<>(old.parameters());
+        parameters.add(new ContainerInfo.Parameter(USER_PARAMETER, user));
+        var changed = new ContainerInfo(
+                old.image(),
+                old.network(),
+                old.portMappings(),
+                old.volumes(),
+                parameters,
+                old.forcePullImage(),
+                old.privileged(),
+                old.networks());
+        return new ProcessAccess(command.as(Optional.of(user)), Optional.of(changed), resources);
+    }
+
+    TaskInfo applyTo(TaskInfo task) {
+        return task.toBuilder().command(command).container(container).build();
+    }
+
+    ExecutorInfo applyTo(ExecutorInfo old) {
+        return new ExecutorInfo(
+                old.type(),
+                old.executorId(),
+                old.name(),
+                old.source(),
+                resources,
+                command,
+                container,
+                old.data(),
+                old.shutdownGracePeriod(),
+                old.labels());
+    }
+}

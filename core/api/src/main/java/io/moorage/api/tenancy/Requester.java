@@ -1,0 +1,127 @@
+package io.moorage.api.tenancy;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The caller of a request, as the master authenticated it, and the limits on the tasks that it may submit.
+ *
+ * @param principal empty if authentication is off
+ * @param roles the roles to which its token is confined, descendants included; empty if it is not confined
+ */
+@Experimental(since = "0.2")
+public record Requester(Optional<String> principal, List<Role> roles, LaunchPolicy policy, UserAcl users) {
+    public static final Requester UNRESTRICTED = of(List.of(), LaunchPolicy.NONE);
+
+    public Requester {
+        roles = List.copyOf(roles);
+    }
+
+    /** Returns an anonymous caller to whom no ACLs apply. */
+    public static Requester of(List<Role> roles, LaunchPolicy policy) {
+        return new Requester(Optional.empty(), roles, policy, UserAcl.ANY);
+    }
+
+    public boolean confined() {
+        return !roles.isEmpty();
+    }
+
+    /** Returns whether the caller may see and change the role's workloads. */
+    public boolean owns(Role role) {
+        for (var own : roles) {
+            if (role.within(own)) {
+                return true;
+            }
+        }
+        return roles.isEmpty();
+    }
+
+    /** Returns the role of a new workload that names none: the caller's only role, or else {@code *}. */
+    public Role defaultRole() {
+        return roles.size() == 1 ? roles.getFirst() : Role.DEFAULT;
+    }
+
+    /** Returns the rules for the caller's tasks in a role, or empty if there are none. */
+    public Optional<LaunchRules> rules(Role role) {
+        var listed = policy.roles().isEmpty()
+                ? Optional.<Role>empty()
+                : lineage(role).filter(policy.roles()::containsKey).findFirst();
+        return listed.map(policy.roles()::get)
+                .or(policy::fallback)
+                .or(() -> confined() ? Optional.of(LaunchRules.RESTRICTED) : Optional.empty());
+    }
+
+    /** Returns the user of the caller's tasks that name none, or empty for the user of the agent or image. */
+    public Optional<String> defaultUser(Role role) {
+        return rules(role).map(rules -> rules.defaultUser().orElseGet(() -> RoleUser.of(tenant(role))));
+    }
+
+    /** Returns the task with {@link #defaultUser} filled in, also for its executor. */
+    public TaskInfo withDefaultUser(Role role, TaskInfo task) {
+        return defaultUser(role)
+                .map(user -> ProcessAccess.of(task).withDefault(user).applyTo(task).toBuilder()
+                        .executor(task.executor()
+                                .map(executor -> ProcessAccess.of(executor)
+                                        .withDefault(user)
+                                        .applyTo(executor)))
+                        .build())
+                .orElse(task);
+    }
+
+    /** Returns an error message if the caller may not use the role. */
+    public Optional<String> violation(Role role) {
+        return owns(role)
+                ? Optional.empty()
+                : Optional.of("Your token cannot use role '%s'. Set 'role' to one of %s."
+                        .formatted(role.value(), roles.stream().map(Role::value).toList()));
+    }
+
+    /** Returns an error message that names the first rule that the task or its executor violates. */
+    public Optional<String> violation(Role role, TaskInfo task) {
+        if (equals(UNRESTRICTED)) {
+            return Optional.empty();
+        }
+        return violation(role)
+                .or(() -> rules(role).flatMap(rules -> policyViolation(role, rules, task)))
+                .or(() -> ProcessAccess.all(task)
+                        .flatMap(process -> users.violation(process).stream())
+                        .findFirst());
+    }
+
+    private Optional<String> policyViolation(Role role, LaunchRules rules, TaskInfo task) {
+        return ProcessAccess.all(task)
+                .flatMap(process -> rules.violations(process, user -> isRoleUser(role, user)).stream())
+                .findFirst()
+                .map(found ->
+                        "Launch policy rule '%s' of role '%s' does not allow %s. Remove the setting, or ask an operator to grant it."
+                                .formatted(found.rule(), role.value(), found.subject()));
+    }
+
+    /** Returns whether the user is a {@link RoleUser} that the caller may use in the role without a grant. */
+    public boolean isRoleUser(Role role, String user) {
+        return (confined() ? Stream.of(tenant(role)) : lineage(role))
+                .map(RoleUser::of)
+                .anyMatch(user::equals);
+    }
+
+    /** Only roles that an operator named count, or a tenant could search for a child role with another's user ID. */
+    private Role tenant(Role role) {
+        return lineage(role)
+                .filter(above -> roles.contains(above) || policy.roles().containsKey(above))
+                .findFirst()
+                .orElse(role);
+    }
+
+    /** Returns the role and its ancestors, the nearest first. */
+    private static Stream<Role> lineage(Role role) {
+        return Stream.iterate(
+                        role.value(),
+                        name -> !name.isEmpty(),
+                        name -> name.substring(0, Math.max(0, name.lastIndexOf('/'))))
+                .map(Role::new);
+    }
+}

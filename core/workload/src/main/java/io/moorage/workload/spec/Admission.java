@@ -1,0 +1,70 @@
+package io.moorage.workload.spec;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.RoleUser;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The result of applying a caller's roles and launch policy to a submitted specification. Stored specifications are not
+ * admitted again, so a stricter policy does not stop them.
+ *
+ * @param spec the specification to store, with the default role and user filled in
+ * @param rejection the message of a 403 response, if the specification must not be stored
+ */
+@Experimental(since = "0.2")
+public record Admission(TaskSpec spec, Optional<String> rejection) {
+    /** Admits a specification, which replaces {@code stored} if that is present. */
+    public static Admission of(Requester caller, TaskSpec given, Optional<TaskSpec> stored) {
+        var named = given.claim().role();
+        var role = named.equals(Role.DEFAULT) && !caller.owns(named)
+                ? stored.map(old -> old.claim().role()).orElseGet(caller::defaultRole)
+                : named;
+        var spec = given.withIdentity(role, user(caller, role, given, stored));
+        return new Admission(spec, violation(caller, spec));
+    }
+
+    /** Keeps the role's user through an update, unless the workload moves to another tenant. */
+    private static Optional<String> user(Requester caller, Role role, TaskSpec given, Optional<TaskSpec> stored) {
+        var assigned =
+                stored.flatMap(TaskSpec::user).filter(user -> RoleUser.id(user).isPresent());
+        boolean parameter = given.image().isPresent()
+                && given.container().orElseThrow().parameters().stream()
+                        .anyMatch(option -> option.key().equals("user"));
+        if (given.user().isPresent() ? !given.user().equals(assigned) : parameter) {
+            return given.user();
+        }
+        return assigned.filter(user -> caller.isRoleUser(role, user))
+                .or(() -> caller.defaultUser(role))
+                .or(() -> assigned.map(user -> RoleUser.of(role)));
+    }
+
+    /** Returns the first rule that the specification's tasks violate as they are. */
+    public static Optional<String> violation(Requester caller, TaskSpec spec) {
+        var task = new TaskBuilder(spec, Map.of())
+                .command(TaskCommand.ofShell("true"))
+                .build(new TaskId("admission"), "", new AgentId("any"));
+        return caller.violation(spec.claim().role(), task);
+    }
+
+    /** Returns the violations among the caller's workloads, by workload ID. */
+    public static Map<String, String> violations(Requester caller, Stream<Map.Entry<String, TaskSpec>> workloads) {
+        var found = new TreeMap<String, String>();
+        workloads
+                .filter(workload -> caller.owns(workload.getValue().claim().role()))
+                .forEach(workload -> violation(caller, workload.getValue())
+                        .ifPresent(message -> found.put(workload.getKey(), message)));
+        return found;
+    }
+
+    /** Returns the error message for an ID that a workload of another tenant has. */
+    public static String taken(String id) {
+        return "The ID '%s' is in use in another role. Choose another ID.".formatted(id);
+    }
+}
