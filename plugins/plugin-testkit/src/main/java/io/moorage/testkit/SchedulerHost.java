@@ -31,7 +31,6 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -42,7 +41,9 @@ import io.moorage.api.scheduler.SchedulerCall.Put;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.testkit.io.FakeIo;
+import io.moorage.testkit.io.TestRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -75,6 +76,7 @@ public final class SchedulerHost {
 
     private final SchedulerFactory factory;
     private final Random random;
+    private final TestRequests requests;
     private final CommittedState store = new CommittedState();
     private final FakeIo io = new FakeIo();
     private final Deque<IoEvent> ioEvents = new ArrayDeque<>();
@@ -99,6 +101,7 @@ public final class SchedulerHost {
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;
+        requests = new TestRequests(factory);
         this.random = new Random(seed);
         scheduler = create();
         mailbox.add(new SchedulerEvent.Subscribed(FRAMEWORK));
@@ -443,6 +446,11 @@ public final class SchedulerHost {
         voidOffers = true;
     }
 
+    /** Sends later requests as this caller, such as {@code Requester.of(roles, LaunchPolicy.NONE)}. */
+    public void actAs(Requester caller) {
+        requests.actAs(caller);
+    }
+
     public JsonNode get(String path) {
         var response = request("GET", path, "");
         assertThat(response.status()).as(path).isEqualTo(200);
@@ -464,14 +472,8 @@ public final class SchedulerHost {
      * @param headers the request headers, with lower-case names
      */
     public Response requestExactly(String method, String pathAndQuery, Map<String, String> headers, String body) {
-        var parts = pathAndQuery.split("\\?", 2);
-        var query = new LinkedHashMap<String, List<String>>();
-        for (var pair : parts.length == 1 ? new String[0] : parts[1].split("&")) {
-            var sides = pair.split("=", 2);
-            query.computeIfAbsent(sides[0], name -> new ArrayList<>()).add(sides.length == 1 ? "" : sides[1]);
-        }
         var id = new RequestId(number++);
-        mailbox.add(new SchedulerEvent.Requested(id, new Request(method, parts[0], query, headers, Blob.utf8(body))));
+        mailbox.add(new SchedulerEvent.Requested(id, requests.build(method, pathAndQuery, headers, body)));
         drain();
         return Optional.ofNullable(responses.remove(id)).orElse(NO_ANSWER);
     }

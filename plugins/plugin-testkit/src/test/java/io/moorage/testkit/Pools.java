@@ -29,7 +29,9 @@ final class Pools implements SchedulerFactory {
 
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("pools", List.of("/events")).withKinds("pool");
+        return TurnScheduler.describe("pools", List.of("/events"))
+                .withKinds("pool")
+                .withTenancy();
     }
 
     @Override

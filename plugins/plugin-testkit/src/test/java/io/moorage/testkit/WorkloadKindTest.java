@@ -2,6 +2,9 @@ package io.moorage.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,5 +53,34 @@ class WorkloadKindTest {
                                 host.request("POST", Pools.PATH, body).body().toUtf8())
                         .contains(fault));
         assertThat(host.get(Pools.PATH).path("workloads")).isEmpty();
+    }
+
+    @Test
+    void shouldKeepWorkloadsAndEventsFromOtherTenants() {
+        actAs("blue");
+        host.request("GET", "/events", "");
+        actAs("red");
+        host.request("POST", Pools.PATH, "{'id':'a'}");
+
+        actAs("blue");
+        for (var method : List.of("GET", "PATCH", "POST", "DELETE")) {
+            assertThat(host.request(method, ONE, "{'count':3}").status())
+                    .as(method)
+                    .isEqualTo(404);
+        }
+        assertThat(host.request("POST", Pools.PATH, "{'id':'a','role':'blue'}").status())
+                .isEqualTo(409);
+        assertThat(host.request("POST", Pools.PATH, "{'id':'b','role':'red'}").status())
+                .isEqualTo(403);
+        host.request("POST", Pools.PATH, "{'id':'b'}");
+        assertThat(host.get(Pools.PATH).findValuesAsText("id")).containsExactly("b");
+        assertThat(host.io().lastStream().text()).isEqualTo("event: created\ndata: b\n\n");
+
+        host.actAs(Requester.UNRESTRICTED);
+        assertThat(host.get(Pools.PATH).findValuesAsText("role")).containsExactly("red", "blue");
+    }
+
+    private void actAs(String role) {
+        host.actAs(Requester.of(List.of(new Role(role)), LaunchPolicy.NONE));
     }
 }

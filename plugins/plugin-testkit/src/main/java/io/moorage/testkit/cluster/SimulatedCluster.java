@@ -7,8 +7,8 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
-import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.link.Capabilities;
 import io.moorage.simulation.SimCluster;
@@ -16,10 +16,10 @@ import io.moorage.simulation.SimHost;
 import io.moorage.simulation.SimNetwork;
 import io.moorage.simulation.Weather;
 import io.moorage.testkit.io.FakeIo;
+import io.moorage.testkit.io.TestRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,11 +52,13 @@ public final class SimulatedCluster {
     private static final int STORY_LINES = 60;
 
     private final SimCluster cluster;
+    private final TestRequests requests;
     private final WatchedFactory scheduler;
     private final List<SimulatedAgent> agents = new ArrayList<>();
     private Optional<SimHost.Ending> ending = Optional.empty();
 
     private SimulatedCluster(SchedulerFactory factory, long seed) {
+        requests = new TestRequests(factory);
         cluster = new SimCluster(seed, 0);
         scheduler = new WatchedFactory(factory, new WatchedFactory.Broken() {
             @Override
@@ -255,6 +257,11 @@ public final class SimulatedCluster {
 
     // ---- what clients see ------------------------------------------------------------------------------------------
 
+    /** Sends later requests as this caller, such as {@code Requester.of(roles, LaunchPolicy.NONE)}. */
+    public void actAs(Requester caller) {
+        requests.actAs(caller);
+    }
+
     public Answer get(String pathAndQuery) {
         return request("GET", pathAndQuery, "");
     }
@@ -276,17 +283,12 @@ public final class SimulatedCluster {
      * itself responds with 404 for an unclaimed path, 503 if the scheduler is not running and 504 on a timeout.
      */
     public Answer request(String method, String pathAndQuery, String body) {
-        var parts = pathAndQuery.split("\\?", 2);
+        var request = requests.build(method, pathAndQuery, Map.of("content-type", "application/json"), body);
         if (scheduler.describe().servedPaths().stream()
-                .noneMatch(prefix -> parts[0].equals(prefix) || parts[0].startsWith(prefix + "/"))) {
-            return new Answer(404, "No plugin serves '%s'.".formatted(parts[0]));
+                .noneMatch(prefix ->
+                        request.path().equals(prefix) || request.path().startsWith(prefix + "/"))) {
+            return new Answer(404, "No plugin serves '%s'.".formatted(request.path()));
         }
-        var request = new Request(
-                method,
-                parts[0],
-                query(parts.length == 1 ? "" : parts[1]),
-                Map.of("content-type", "application/json"),
-                Blob.utf8(body));
         var answer = new AtomicReference<Answer>();
         if (!cluster.request(PLUGIN, request, response -> answer.set(Answer.of(response)))) {
             return new Answer(503, "The scheduler is not running.");
@@ -296,15 +298,6 @@ public final class SimulatedCluster {
         }
         return Optional.ofNullable(answer.get())
                 .orElse(new Answer(504, "No response within %s.".formatted(ANSWER_MAX)));
-    }
-
-    private static Map<String, List<String>> query(String text) {
-        var query = new LinkedHashMap<String, List<String>>();
-        for (var pair : text.isEmpty() ? new String[0] : text.split("&", -1)) {
-            var sides = pair.split("=", 2);
-            query.computeIfAbsent(sides[0], name -> new ArrayList<>()).add(sides.length == 1 ? "" : sides[1]);
-        }
-        return query;
     }
 
     /** Returns the scheduler's streams, outbound requests and metrics. Results arrive when time advances. */
