@@ -14,6 +14,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
@@ -28,7 +29,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +57,7 @@ final class FakeAgent implements AutoCloseable {
     volatile Optional<AgentId> agentId = Optional.empty();
     volatile Optional<Epoch> epoch = Optional.empty();
 
+    private volatile SortedSet<String> capabilities = new TreeSet<>();
     private final int port;
     private final String hostname;
     private final Resources resources;
@@ -81,6 +85,15 @@ final class FakeAgent implements AutoCloseable {
     static FakeAgent dial(int port, String hostname, Resources resources) {
         var agent = new FakeAgent(port, hostname, resources, Optional.empty());
         agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
+        return agent;
+    }
+
+    /** Registers an agent with all capabilities. Its tasks with secrets stay staging. */
+    static FakeAgent current(int port, String hostname, Resources resources) {
+        var agent = new FakeAgent(port, hostname, resources, Optional.empty());
+        agent.capabilities = Capabilities.AGENT;
+        agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
+        agent.awaitRegistered();
         return agent;
     }
 
@@ -166,7 +179,8 @@ final class FakeAgent implements AutoCloseable {
                 agentId,
                 agentId.isPresent() ? epoch.map(Epoch::clusterId) : Optional.<ClusterId>empty(),
                 "boot",
-                new AgentInfo(hostname, "127.0.0.1", 1, resources, new TreeMap<>(), "test"),
+                new AgentInfo(
+                        hostname, "127.0.0.1", 1, resources, new TreeMap<>(), "test", Optional.empty(), capabilities),
                 1,
                 running.values().stream()
                         .map(task -> new ToMaster.ReportedTask(
@@ -229,7 +243,9 @@ final class FakeAgent implements AutoCloseable {
         say(new ToMaster.LaunchAccepted(
                 launch.frameworkId(),
                 launch.tasks().stream().map(TaskInfo::taskId).toList()));
-        launch.tasks().forEach(task -> update(task.taskId(), TaskState.TASK_RUNNING));
+        launch.tasks().stream()
+                .filter(task -> task.secrets().isEmpty())
+                .forEach(task -> update(task.taskId(), TaskState.TASK_RUNNING));
     }
 
     private ToMaster.FileContent content(ToAgent.ReadFile read) {

@@ -2,6 +2,17 @@ package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Blob;
+import io.moorage.api.Filters;
+import io.moorage.api.Resources;
+import io.moorage.api.SecretReference;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
+import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.link.ToAgent;
+import io.moorage.link.ToMaster;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.IdentityConfig;
@@ -14,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +134,50 @@ class SecretsTest {
         try (var withoutKey = RunningMaster.start(config)) {
             assertThat(withoutKey.get(ROOT).body()).contains("\"keyAvailable\":false");
         }
+    }
+
+    @Test
+    void shouldGiveAnAgentOnlyTheSecretsOfItsTask() throws IOException {
+        var reference = new SecretReference("db", Optional.of("pw"));
+        var framework = new TestFramework("f", "/f").answering(delivery -> {
+            if (!(delivery.event() instanceof SchedulerEvent.Offers offers)) {
+                return Batch.NOTHING;
+            }
+            var offer = offers.offers().getFirst();
+            var task = TestFramework.task("t", offer.agentId(), Asker.OF_AGENT, "true").toBuilder()
+                    .secrets(new TreeMap<>(Map.of("PW", reference)))
+                    .build();
+            return Batch.of(new SchedulerCall.Accept(
+                    List.of(offer.id()), List.of(new SchedulerCall.Launch(List.of(task))), Filters.NONE));
+        });
+        try (var master = RunningMaster.start(data, Map.of("f", framework));
+                var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
+            var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
+            expect(200, Asker.nobody(master), "PUT", "/db", BODY);
+            assertThat(resolve(agent, task, reference).problem())
+                    .contains("not a JSON object")
+                    .doesNotContain("hunter2");
+
+            expect(
+                    200,
+                    Asker.nobody(master),
+                    "PUT",
+                    "/db",
+                    JsonObject.of("value", "{\"pw\":\"x\"}").encode());
+
+            assertThat(resolve(agent, task, reference).values()).containsExactly(Blob.utf8("x"));
+            assertThat(resolve(agent, task, new SecretReference("db", Optional.empty()))
+                            .values())
+                    .isEmpty();
+            try (var other = FakeAgent.current(master.port(), "b", Resources.of(0, 0, 1))) {
+                assertThat(resolve(other, task, reference).values()).isEmpty();
+            }
+        }
+    }
+
+    private static ToAgent.SecretValues resolve(FakeAgent agent, TaskKey task, SecretReference reference) {
+        agent.say(new ToMaster.ResolveSecrets(1, task, false, List.of(reference)));
+        return agent.await(ToAgent.SecretValues.class);
     }
 
     private static void expect(int status, Asker caller, String method, String path, String body) {

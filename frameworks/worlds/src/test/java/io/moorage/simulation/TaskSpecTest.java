@@ -11,6 +11,7 @@ import io.moorage.api.FrameworkCapability;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.Resources;
+import io.moorage.api.SecretReference;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskInfo;
@@ -59,6 +60,25 @@ class TaskSpecTest {
                     .extracting(task -> task.info().resources().units(name))
                     .containsExactly(2.0, 2.0);
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldPassSecretsAsReferences(WorkloadApi api) {
+        var image = "'image':'i','pullConfig':{'secret':'c'}";
+        var task = launch(
+                api,
+                "'secrets':{'a':{'source':'/one'},'b':{'source':'two'},'c':{'source':'three'}},"
+                        + api.syntax(
+                                "'env':{'PW':{'secret':'a'}}", "'environmentVariables':[{'name':'PW','secret':'a'}]")
+                        + ",'container':{'volumes':[{'containerPath':'/f','secret':'b'}],"
+                        + api.syntax("'docker':{" + image + "}", image) + "}");
+
+        assertThat(task.secretReferences()).extracting(SecretReference::name).containsExactly("/one", "two", "three");
+        assertThat(task.secrets()).containsOnlyKeys("PW");
+        assertThat(task.secretFiles()).containsOnlyKeys("/f");
+        assertThat(task.command().environment()).doesNotContainKey("PW");
+        assertThat(task.container().orElseThrow().volumes()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.moorage.engine.scene;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.Disk;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Filters;
@@ -45,6 +46,8 @@ import io.moorage.api.scheduler.SchedulerCall.ReconcileOperations;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.Suppress;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import java.time.Duration;
@@ -218,11 +221,16 @@ public final class RandomPlay {
         var id = "token" + random.nextInt(5);
         switch (random.nextInt(3)) {
             case 0 -> agent.shows(agent.hostname()).register();
-            case 1 -> scene.submit(new Command.RevokeToken(new Ticket(12), id));
+            case 1 -> {
+                scene.submit(new Command.RevokeToken(new Ticket(12), id));
+                scene.submit(new Command.RemoveSecret(new Ticket(12), new SecretId(Role.DEFAULT, id)));
+            }
             default -> {
                 var end = scene.now().plusSeconds(1 + random.nextInt(100));
                 var token = new IssuedToken(id, "ann", List.of(), random.nextBoolean(), scene.now(), end);
                 scene.submit(new Command.IssueToken(new Ticket(13), token));
+                var secret = new StoredSecret(new SecretId(Role.DEFAULT, id), "key", Blob.utf8(id), end);
+                scene.submit(new Command.SetSecret(new Ticket(13), secret, Optional.empty()));
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param wants the resources that each task needs
  * @param ledger the offer statistics, or empty before any offer has been evaluated
  * @param sentences the framework's own explanation of the current state
+ * @param secrets the names of the secrets that each task needs
  */
 @Experimental(since = "0.1")
 public record WaitingWork(
@@ -26,9 +27,23 @@ public record WaitingWork(
         RoleClaim claim,
         Sizes wants,
         Optional<OfferLedger> ledger,
-        List<String> sentences) {
+        List<String> sentences,
+        List<String> secrets) {
     public WaitingWork {
         sentences = List.copyOf(sentences);
+        secrets = List.copyOf(secrets);
+    }
+
+    /** Creates the report of a workload without secrets. */
+    public WaitingWork(
+            String id,
+            Optional<FrameworkId> frameworkId,
+            int waiting,
+            RoleClaim claim,
+            Sizes wants,
+            Optional<OfferLedger> ledger,
+            List<String> sentences) {
+        this(id, frameworkId, waiting, claim, wants, ledger, sentences, List.of());
     }
 
     /**
@@ -61,6 +76,7 @@ public record WaitingWork(
                 .forEach((name, amount) -> json.withObjectProperty("wants").put(name, amount.units()));
         var said = json.putArray("sentences");
         sentences.forEach(said::add);
+        secrets.forEach(name -> json.withArrayProperty("secrets").add(name));
         ledger.ifPresent(known -> {
             json.put("since", known.since().toString());
             json.put("offersConsidered", known.processed());

@@ -45,6 +45,7 @@ public final class ContainerReader {
                         volumes))
                 .orElseGet(() -> new ContainerSpec(type, "", false, false, List.of(), volumes));
         container.rejectUnknown();
+        docker.ifPresent(at -> at.get("pullConfig")); // SecretReader reads it.
         docker.ifPresent(Cursor::rejectUnknown);
         return spec;
     }
@@ -64,12 +65,13 @@ public final class ContainerReader {
 
     public static List<ContainerInfo.Volume> volumes(Cursor container) {
         return container.objects("volumes", SpecLimits.VOLUMES_MAX).stream()
+                .filter(entry -> !entry.has("secret"))
                 .map(ContainerReader::volume)
                 .toList();
     }
 
     private static ContainerInfo.Volume volume(Cursor entry) {
-        Stream.of("persistent", "external", "secret")
+        Stream.of("persistent", "external")
                 .filter(entry.node()::hasNonNull)
                 .forEach(kind -> entry.invalidAt(kind, "Only host volumes are supported. Specify a hostPath."));
         var volume = new ContainerInfo.Volume(

@@ -36,17 +36,22 @@ public abstract class SpecReader {
     /** Reads the specification of a workload. The result is meaningful only if no problem was reported. */
     public final TaskSpec read(Cursor workload) {
         var sizes = sizes(workload);
+        var container = container(workload);
         var spec = new TaskSpec(
                 command(workload),
                 env(workload),
                 fetch(workload),
                 user(workload),
                 executor(workload),
-                container(workload),
+                container,
                 network(workload),
                 new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
                 claim(workload),
-                ConstraintReader.read(workload));
+                ConstraintReader.read(workload),
+                new SecretReader(workload)
+                        .read(container
+                                .filter(given -> !given.image().isEmpty())
+                                .isPresent()));
         var field = workload.has("networks") ? "networks" : "container";
         if (spec.network().mode() == NetworkSpec.Mode.BRIDGE && spec.image().isEmpty()) {
             workload.invalidAt(field, "A bridge network needs a container with an image.");
@@ -83,9 +88,7 @@ public abstract class SpecReader {
         workload.entries("env", SpecLimits.ENV_MAX).forEach((name, value) -> {
             if (name.contains("=")) {
                 workload.invalidAt("env", "The name '%s' must have no equals sign.", Cursor.shorten(name));
-            } else if (value.has("secret")) {
-                value.invalid("Secrets are not supported yet. Use a plain string.");
-            } else {
+            } else if (!value.has("secret")) {
                 value.asText(VALUE_LENGTH_MAX).ifPresent(text -> env.put(name, text));
             }
         });

@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.workload.json.Dialect;
 import java.util.TreeMap;
 
 /** The writer of a specification's parts, in the syntax of {@link SpecReader}. Each method adds fields to its argument. */
@@ -88,5 +89,28 @@ public final class SpecWriter {
         for (var parameter : container.parameters()) {
             list.addObject().put("key", parameter.key()).put("value", parameter.value());
         }
+    }
+
+    /** Adds the secrets and their uses to a definition whose variables and container are already written. */
+    public static void secrets(ObjectNode json, SecretSpec secrets, Dialect dialect) {
+        boolean chronos = dialect == Dialect.CHRONOS;
+        new TreeMap<>(secrets.sources())
+                .forEach((alias, source) ->
+                        json.withObjectProperty("secrets").putObject(alias).put("source", source));
+        new TreeMap<>(secrets.env()).forEach((name, alias) -> {
+            var entry = chronos
+                    ? json.withArrayProperty("environmentVariables").addObject().put("name", name)
+                    : json.withObjectProperty("env").putObject(name);
+            entry.put("secret", alias);
+        });
+        new TreeMap<>(secrets.files())
+                .forEach((path, alias) -> json.withArray("/container/volumes")
+                        .addObject()
+                        .put("containerPath", path)
+                        .put("secret", alias));
+        secrets.pull()
+                .ifPresent(alias -> json.withObject(chronos ? "/container" : "/container/docker")
+                        .putObject("pullConfig")
+                        .put("secret", alias));
     }
 }

@@ -14,15 +14,15 @@ import io.moorage.api.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The builder of one task from a specification and the details of its launch. */
 @Experimental(since = "0.2")
 public final class TaskBuilder {
     private final TaskSpec spec;
-    private final SortedMap<String, String> env;
+    private final NavigableMap<String, String> env;
     private TaskCommand command;
     private Resources resources;
     private List<ContainerInfo.PortMapping> mappings = List.of();
@@ -32,6 +32,7 @@ public final class TaskBuilder {
         this.spec = spec;
         env = new TreeMap<>(variables);
         env.putAll(spec.env());
+        spec.secrets().env().keySet().forEach(env::remove);
         command = spec.command();
         resources = spec.sizes().toResources();
     }
@@ -57,6 +58,7 @@ public final class TaskBuilder {
     /** Returns the task. A custom executor gets the task's ID and no resources of its own. */
     public TaskInfo build(TaskId taskId, String name, AgentId agentId) {
         var task = TaskInfo.builder(taskId, agentId).name(name).resources(resources);
+        spec.secrets().addTo(task);
         if (spec.executor().isEmpty()) {
             return task.command(commandInfo(command)).container(container()).build();
         }

@@ -26,7 +26,8 @@ public record TaskSpec(
         NetworkSpec network,
         Sizes sizes,
         RoleClaim claim,
-        List<Constraint> constraints) {
+        List<Constraint> constraints,
+        SecretSpec secrets) {
     public TaskSpec {
         env = Map.copyOf(env);
         fetch = List.copyOf(fetch);
@@ -55,6 +56,7 @@ public record TaskSpec(
                 network,
                 sizes,
                 new RoleClaim(role, claim.reserved()),
-                constraints);
+                constraints,
+                secrets);
     }
 }

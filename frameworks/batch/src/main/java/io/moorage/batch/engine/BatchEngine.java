@@ -67,7 +67,8 @@ public final class BatchEngine {
                 job.definition().claim(),
                 job.definition().spec().sizes(),
                 steering.ledger(job),
-                refusals(job));
+                refusals(job),
+                job.definition().spec().secrets().names());
     }
 
     /** Why the agents whose offers were looked at last did not do. */

@@ -17,7 +17,8 @@ final class BatchSpecReader extends SpecReader {
     @Override
     protected Optional<ContainerSpec> container(Cursor job) {
         return super.container(job).map(given -> {
-            if (given.equals(ContainerSpec.PROCESS)) {
+            if (given.equals(ContainerSpec.PROCESS)
+                    && job.node().at("/container/volumes").isEmpty()) {
                 job.invalidAt(
                         "container/docker",
                         "A container needs an image or volumes. Specify {\"image\": NAME}, or omit the container.");

@@ -3,6 +3,7 @@ package io.moorage.batch.model;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.batch.model.JobDefinition.Work;
+import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecWriter;
@@ -35,6 +36,7 @@ public final class JobWriter {
         writeRetry(json.putObject("retry"), job.retry());
         spec.container().ifPresent(container -> SpecWriter.container(json, container));
         SpecWriter.env(json, spec);
+        SpecWriter.secrets(json, spec.secrets(), Dialect.NATIVE);
         SpecWriter.constraints(json, spec);
         SpecWriter.otherResources(json, spec);
         SpecWriter.userAndExecutor(json, spec);

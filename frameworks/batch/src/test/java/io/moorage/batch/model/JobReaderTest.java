@@ -116,7 +116,7 @@ class JobReaderTest {
             'constraints':'a'              | /constraints Must be a list.
             'container':{}                 | /container/docker A container needs an image
             'container':{'docker':{'image':''}}     | /container/docker/image Must not be empty.
-            'container':{'docker':{'image':'i','pullConfig':{}}} | /container/docker/pullConfig Unknown field
+            'container':{'docker':{'image':'i','credential':{}}} | /container/docker/credential Unknown field
             'container':{'docker':{'image':'i'},'volumes':[{'containerPath':'/c'}]} | /container/volumes/0/hostPath Must not be empty.
             """)
     void shouldRefuseWithAPathAndASentence(String field, String expected) {

@@ -69,7 +69,8 @@ public final class CronEngine {
                 job.definition().claim(),
                 job.definition().spec().sizes(),
                 state.ledgers().of(job.definition().demand()),
-                explain(job, now));
+                explain(job, now),
+                job.definition().spec().secrets().names());
     }
 
     /** Why a job is as it is, in sentences. */

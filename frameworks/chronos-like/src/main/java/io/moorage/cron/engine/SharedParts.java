@@ -31,7 +31,8 @@ final class SharedParts {
                 spec.network(),
                 one(spec.sizes()),
                 one(spec.claim()),
-                one(spec.constraints()));
+                one(spec.constraints()),
+                one(spec.secrets()));
     }
 
     private Trigger share(Trigger trigger) {

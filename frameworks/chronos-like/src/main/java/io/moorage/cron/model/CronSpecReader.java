@@ -65,7 +65,9 @@ final class CronSpecReader extends SpecReader {
                         "Invalid environment variable name '%.60s': must not be empty or contain an equals sign.",
                         name);
             }
-            env.put(name, variable.text("value", "", VALUE_LENGTH_MAX));
+            if (!variable.has("secret")) {
+                env.put(name, variable.text("value", "", VALUE_LENGTH_MAX));
+            }
         }
         return env;
     }

@@ -2,6 +2,7 @@ package io.moorage.cron.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.ExecutorSpec;
@@ -29,6 +30,7 @@ public final class JobWriter {
         var json = JsonText.object();
         json.put("name", job.name().value());
         writeCommand(json, job.spec());
+        SpecWriter.secrets(json, job.spec().secrets(), Dialect.CHRONOS);
         json.put("executor", "");
         json.put("executorFlags", "");
         json.put("taskInfoData", "");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.Networking.Port;
+import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecWriter;
@@ -40,6 +41,7 @@ public final class AppWriter {
         SpecWriter.otherResources(json, spec);
         texts(json.putArray("dependencies"), app.dependencies());
         SpecWriter.env(json, spec);
+        SpecWriter.secrets(json, spec.secrets(), Dialect.MARATHON);
         json.put("executor", "");
         SpecWriter.userAndExecutor(json, spec);
         SpecWriter.fetch(json, spec);

@@ -8,14 +8,13 @@ import java.util.function.Predicate;
 
 /**
  * Fields that Marathon had and this framework does not act on yet. Set to anything that would matter they are refused: an app
- * that starts without its artifacts or its secrets is worse than one that does not start.
+ * that starts without its checks or its limits is worse than one that does not start.
  */
 final class UnsupportedFields {
     private static final Predicate<JsonNode> EMPTY = node -> node.isContainerNode() && node.isEmpty();
 
     private static final Predicate<JsonNode> FALSE = node -> node.isBoolean() && !node.asBoolean();
     private static final Map<String, Predicate<JsonNode>> HARMLESS = Map.ofEntries(
-            Map.entry("secrets", EMPTY),
             Map.entry("readinessChecks", EMPTY),
             Map.entry("check", EMPTY),
             Map.entry("tty", FALSE),
@@ -24,7 +23,7 @@ final class UnsupportedFields {
     private UnsupportedFields() {}
 
     static void check(Cursor app) {
-        for (var path : List.of("container/linuxInfo", "container/docker/pullConfig", "container/docker/credential")) {
+        for (var path : List.of("container/linuxInfo", "container/docker/credential")) {
             var value = app.node().at("/" + path);
             if (!value.isMissingNode() && !value.isNull()) {
                 app.invalidAt(path, "This field is not supported yet. Remove it.");

@@ -1,0 +1,55 @@
+package io.moorage.workload.spec;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.SecretReference;
+import io.moorage.api.TaskInfoBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The secrets of a workload. As in Marathon, each use names an alias that the workload declares.
+ *
+ * @param sources the name in the secret store, by alias
+ * @param env the alias, by variable
+ * @param files the alias, by path
+ * @param pull the alias of a Docker {@code config.json}
+ */
+@Experimental(since = "0.2")
+public record SecretSpec(
+        Map<String, String> sources, Map<String, String> env, Map<String, String> files, Optional<String> pull) {
+    public static final SecretSpec NONE = new SecretSpec(Map.of(), Map.of(), Map.of(), Optional.empty());
+
+    public SecretSpec {
+        sources = Map.copyOf(sources);
+        env = Map.copyOf(env);
+        files = Map.copyOf(files);
+    }
+
+    /** Returns the sorted names of the secrets that tasks need. */
+    public List<String> names() {
+        return Stream.of(env.values().stream(), files.values().stream(), pull.stream())
+                .flatMap(aliases -> aliases.map(alias -> reference(alias).name()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    void addTo(TaskInfoBuilder task) {
+        task.secrets(references(env)).secretFiles(references(files)).pullSecret(pull.map(this::reference));
+    }
+
+    private SortedMap<String, SecretReference> references(Map<String, String> aliases) {
+        var references = new TreeMap<String, SecretReference>();
+        aliases.forEach((target, alias) -> references.put(target, reference(alias)));
+        return references;
+    }
+
+    private SecretReference reference(String alias) {
+        return new SecretReference(Objects.requireNonNull(sources.get(alias), alias), Optional.empty());
+    }
+}
