@@ -85,6 +85,7 @@ final class DoctorVerb extends AskingVerb {
             String sentence = "'%s' is %s.".formatted(PluginTables.name(plugin), state);
             if (List.of("running", "standby").contains(state)) {
                 good("plugin", sentence);
+                policyViolations(master, plugin.path("id").asText());
             } else {
                 bad("plugin", sentence + " " + plugin.path("reason").asText(""));
             }
@@ -100,6 +101,15 @@ final class DoctorVerb extends AskingVerb {
                                         plugin.path("reason").asText()));
             }
         }
+    }
+
+    /** Stored workloads keep running, so their violations do not change the exit code. */
+    private void policyViolations(MasterClient master, String plugin) {
+        master.get("/moorage/v1/explain/work/" + MasterClient.query(plugin) + "/")
+                .json()
+                .path("violations")
+                .forEachEntry((id, message) -> findings.add(
+                        new Finding(true, true, "policy", "%s '%s': %s".formatted(plugin, id, message.asText()))));
     }
 
     private void grid(JsonNode grid) {

@@ -1,11 +1,13 @@
 package io.moorage.cli;
 
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.LaunchPolicyReader;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -72,8 +74,14 @@ final class IdentityOptions {
             arity = "0..1",
             defaultValue = "true",
             fallbackValue = "true",
-            description = "allow Mesos framework tasks to run as root, subject to the ACLs (default: ${DEFAULT-VALUE})")
+            description = "allow tasks to run as root, subject to the ACLs (default: ${DEFAULT-VALUE})")
     private boolean rootSubmissions;
+
+    @Option(
+            names = "--launch-policy",
+            paramLabel = "FILE",
+            description = "the users, privileges and host paths that the tasks of each role may use")
+    private Optional<String> launchPolicy = Optional.empty();
 
     @Option(
             names = "--cluster-secret",
@@ -92,7 +100,10 @@ final class IdentityOptions {
                     (acls.isPresent() ? readAcls(acls.get()) : Acls.NONE)
                             .onlyIn(roles.stream().map(Role::new).collect(Collectors.toUnmodifiableSet()))
                             .submittingRoot(rootSubmissions),
-                    clusterSecret);
+                    clusterSecret,
+                    launchPolicy
+                            .map(file -> UserFile.read(path(file).toString(), LaunchPolicyReader::read))
+                            .orElse(LaunchPolicy.NONE));
         } catch (NoSuchFileException missing) {
             throw FailedException.usage(
                     "Cannot load --credentials or --acls.",

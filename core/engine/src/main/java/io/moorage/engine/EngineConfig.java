@@ -1,5 +1,6 @@
 package io.moorage.engine;
 
+import io.moorage.api.tenancy.LaunchPolicy;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param allocation who is offered what
  * @param decisionsKept of each framework, for who asks what became of its offers lately
  * @param preemptAfter how long a role is starved before tasks of lower priority are ended for it; absent: none ever is
+ * @param launchPolicy the limits on the tasks of each role
  */
 public record EngineConfig(
         Duration agentReregisterTimeout,
@@ -21,7 +23,8 @@ public record EngineConfig(
         Duration offerTimeout,
         AllocationConfig allocation,
         int decisionsKept,
-        Optional<Duration> preemptAfter) {
+        Optional<Duration> preemptAfter,
+        LaunchPolicy launchPolicy) {
     public static final int DECISIONS_KEPT = 20;
 
     public static final Duration UNREACHABLE_AGENT_AGE = Duration.ofDays(14);
@@ -36,7 +39,8 @@ public record EngineConfig(
                 offerTimeout,
                 AllocationConfig.DEFAULT,
                 DECISIONS_KEPT,
-                Optional.empty());
+                Optional.empty(),
+                LaunchPolicy.NONE);
     }
 
     public EngineConfig with(AllocationConfig other) {
@@ -47,13 +51,21 @@ public record EngineConfig(
                 offerTimeout,
                 other,
                 decisionsKept,
-                preemptAfter);
+                preemptAfter,
+                launchPolicy);
     }
 
     /** The same, with agents that have so long to return after a takeover. */
     public EngineConfig awaiting(Duration agents) {
         return new EngineConfig(
-                agents, agentAwayMax, unreachableAgentAge, offerTimeout, allocation, decisionsKept, preemptAfter);
+                agents,
+                agentAwayMax,
+                unreachableAgentAge,
+                offerTimeout,
+                allocation,
+                decisionsKept,
+                preemptAfter,
+                launchPolicy);
     }
 
     public EngineConfig preemptingAfter(Duration starved) {
@@ -64,6 +76,19 @@ public record EngineConfig(
                 offerTimeout,
                 allocation,
                 decisionsKept,
-                Optional.of(starved));
+                Optional.of(starved),
+                launchPolicy);
+    }
+
+    public EngineConfig enforcing(LaunchPolicy policy) {
+        return new EngineConfig(
+                agentReregisterTimeout,
+                agentAwayMax,
+                unreachableAgentAge,
+                offerTimeout,
+                allocation,
+                decisionsKept,
+                preemptAfter,
+                policy);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.master;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.CapabilityGate;
@@ -244,7 +245,7 @@ public final class Master implements AutoCloseable {
                 registry,
                 image,
                 codec,
-                limits.engine(),
+                limits.engine().enforcing(config.identity().launchPolicy()),
                 CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
                 clock,
@@ -256,7 +257,7 @@ public final class Master implements AutoCloseable {
         agents = new AgentLinks(vertx, loop, limits.agentLinks(), version());
         peers.onChange(() -> agents.announceMasters(peers.addresses()));
         responses = new PendingResponses(vertx, limits.answerTimeout(), limits.commitTimeout());
-        authority = new Authority(config.identity().acls(), loop);
+        authority = new Authority(config.identity(), loop, this::recordedRole);
         this.tokens = tokens;
         this.trust = trust;
         tickets = new PendingTickets(vertx, loop, authority, limits.commitTimeout());
@@ -610,5 +611,9 @@ public final class Master implements AutoCloseable {
             };
             new Thread(end, "master-close").start();
         }
+    }
+
+    private Optional<Role> recordedRole(TaskKey task) {
+        return chronicle.role(task);
     }
 }

@@ -387,6 +387,39 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(description = "Measure a tenant's list of apps against the unfiltered list.")
+    int tenancy(
+            @Option(
+                            names = "--apps",
+                            paramLabel = "N",
+                            defaultValue = "5000",
+                            description = "number of apps (default: 5000)")
+                    int apps,
+            @Option(
+                            names = "--tenants",
+                            paramLabel = "N",
+                            defaultValue = "2",
+                            description = "number of tenants (default: 2)")
+                    int tenants,
+            @Option(
+                            names = "--rounds",
+                            paramLabel = "N",
+                            defaultValue = "50",
+                            description = "number of rounds after warm-up (default: 50)")
+                    int rounds) {
+        if (apps < 1 || apps > 10_000 || tenants < 1 || tenants > 99 || rounds < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "Specify 1 to 10000 apps, 1 to 99 tenants and at least 1 round.");
+        }
+        var report = new Report(surroundings, "tenancy");
+        report.put("apps", apps);
+        report.put("tenants", tenants);
+        report.put("rounds", rounds);
+        new TenantListBenchmark(report, apps, tenants).measure(rounds);
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(
             description =
                     "Measure the Mesos HTTP API: task launches on simulated agents, calls on one connection, and CPU per message.")

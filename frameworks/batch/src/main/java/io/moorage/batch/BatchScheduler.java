@@ -13,8 +13,10 @@ import io.moorage.batch.http.BatchKind;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.spec.Admission;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.Optional;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
@@ -49,7 +51,17 @@ final class BatchScheduler extends TurnScheduler {
 
     @Override
     protected Optional<JsonNode> waiting(Turn turn, String id) {
-        return engine.state().job(id).map(job -> engine.waitingWork(job).toJson());
+        return engine.state()
+                .job(turn.caller(), id)
+                .map(job -> engine.waitingWork(job).toJson());
+    }
+
+    @Override
+    protected Map<String, String> violations(Turn turn) {
+        return Admission.violations(
+                turn.caller(),
+                engine.state().jobs().stream()
+                        .map(each -> Map.entry(each.id(), each.definition().spec())));
     }
 
     @Override

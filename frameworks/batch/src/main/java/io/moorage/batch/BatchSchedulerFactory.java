@@ -17,7 +17,8 @@ public final class BatchSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
         return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
-                .withKinds("batch");
+                .withKinds("batch")
+                .withTenancy();
     }
 
     @Override

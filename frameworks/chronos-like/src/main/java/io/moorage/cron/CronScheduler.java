@@ -15,9 +15,11 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.spec.Admission;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
@@ -56,10 +58,19 @@ final class CronScheduler extends TurnScheduler {
         return switch (JobName.parse(id)) {
             case Result.Ok<JobName> name ->
                 engine.state()
-                        .job(name.value())
+                        .job(turn.caller(), name.value())
                         .map(job -> engine.waitingWork(job, turn.now()).toJson());
             case Result.Refused<JobName> none -> Optional.empty();
         };
+    }
+
+    @Override
+    protected Map<String, String> violations(Turn turn) {
+        return Admission.violations(
+                turn.caller(),
+                engine.state().jobs().stream()
+                        .map(each ->
+                                Map.entry(each.name().value(), each.definition().spec())));
     }
 
     @Override

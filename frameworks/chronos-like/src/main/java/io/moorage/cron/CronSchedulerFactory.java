@@ -40,7 +40,8 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
     @Override
     public SchedulerDescription describe() {
         return TurnScheduler.describe("chronos", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
-                .withKinds("cron");
+                .withKinds("cron")
+                .withTenancy();
     }
 
     @Override

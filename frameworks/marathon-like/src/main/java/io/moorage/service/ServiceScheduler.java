@@ -14,8 +14,10 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.spec.Admission;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.Optional;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
@@ -52,8 +54,17 @@ final class ServiceScheduler extends TurnScheduler {
         return AppId.parse(id.startsWith("/") ? id : "/" + id)
                 .filter(app -> engine.state().app(app).isPresent())
                 .or(() -> AppId.ofTask(id))
-                .flatMap(engine.state()::app)
+                .flatMap(engine.view(turn)::app)
                 .map(app -> engine.waitingWork(app, turn.now()).toJson());
+    }
+
+    @Override
+    protected Map<String, String> violations(Turn turn) {
+        return Admission.violations(
+                turn.caller(),
+                engine.state().apps().stream()
+                        .map(each ->
+                                Map.entry(each.id().value(), each.definition().spec())));
     }
 
     @Override

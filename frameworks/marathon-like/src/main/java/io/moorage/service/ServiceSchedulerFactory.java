@@ -16,7 +16,8 @@ public final class ServiceSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
         return TurnScheduler.describe("marathon", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
-                .withKinds("service");
+                .withKinds("service")
+                .withTenancy();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime;
 
+import io.moorage.api.tenancy.RoleUser;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,8 +58,9 @@ public record HostUser(String name, int uid, int gid, Path setpriv) {
     }
 
     private List<String> become(List<String> argv) {
-        var all =
-                new ArrayList<>(List.of(setpriv.toString(), "--reuid=" + uid, "--regid=" + gid, "--init-groups", "--"));
+        var all = new ArrayList<>(List.of(setpriv.toString()));
+        all.addAll(setprivOptions());
+        all.add("--");
         all.addAll(argv);
         return all;
     }
@@ -84,5 +86,12 @@ public record HostUser(String name, int uid, int gid, Path setpriv) {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** Returns the options of setpriv(1) that become this user. A role's user has no groups and cannot gain privileges. */
+    public List<String> setprivOptions() {
+        return RoleUser.id(name).isPresent()
+                ? List.of("--reuid=" + uid, "--regid=" + gid, "--clear-groups", "--no-new-privs")
+                : List.of("--reuid=" + uid, "--regid=" + gid, "--init-groups");
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,20 @@ public final class HostUsers {
         if (!switching || contained || name.isEmpty() || name.equals(ROOTS_NAME)) {
             return Optional.empty();
         }
+        return find(name);
+    }
+
+    /** Returns the user that fetches a task's files. A role's user has the same ID on the host and in a container. */
+    public Optional<HostUser> fetching(TaskInfo task) throws IOException {
+        var inContainer = task.container().filter(ContainerInfo::hasImage).stream()
+                .flatMap(container -> container.parameters().stream())
+                .filter(parameter -> parameter.key().equals("user"))
+                .map(ContainerInfo.Parameter::value)
+                .reduce("", (earlier, later) -> later);
+        return switching && RoleUser.id(inContainer).isPresent() ? find(inContainer) : of(task);
+    }
+
+    private Optional<HostUser> find(String name) throws IOException {
         var cached = recent.get(name);
         if (cached == null || System.nanoTime() - cached.atNanos() > CACHE_TTL.toNanos()) {
             cached = new Lookup(lookUp(name), System.nanoTime());
@@ -70,7 +85,8 @@ public final class HostUsers {
     }
 
     private Optional<HostUser> lookUp(String name) throws IOException {
-        var entry = entry(name);
+        // A role's user has no account; its name supplies the UID and GID fields.
+        var entry = RoleUser.id(name).isPresent() ? ("::" + name).split(":", -1) : entry(name);
         int uid = Integer.parseInt(entry[UID]);
         if (uid == ROOT) {
             return Optional.empty();

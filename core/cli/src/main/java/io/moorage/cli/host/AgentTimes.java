@@ -1,5 +1,6 @@
 package io.moorage.cli.host;
 
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.EngineConfig;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.agents.AgentLinkConfig;
@@ -30,7 +31,8 @@ final class AgentTimes {
                         flags.offerTimeout(),
                         flags.allocation(),
                         flags.decisionsKept(),
-                        flags.preemptAfter()),
+                        flags.preemptAfter(),
+                        LaunchPolicy.NONE),
                 new AgentLinkConfig(
                         patience.pingTimeout(),
                         patience.pingsMissedMax(),

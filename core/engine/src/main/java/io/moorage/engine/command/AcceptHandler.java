@@ -5,7 +5,6 @@ import io.moorage.api.OfferId;
 import io.moorage.api.OperationState;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
-import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -18,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,8 +28,8 @@ final class AcceptHandler {
     private final TaskValidation validation = new TaskValidation();
     private final AlikeTasks alike = new AlikeTasks();
 
-    /** @param faults of tasks that ask for what there is not, each with a sentence */
-    Result.Outcome handle(View view, FrameworkId frameworkId, Accept call, Map<TaskId, String> faults, Instant now) {
+    Result.Outcome handle(View view, SchedulerCallHandler.Caller caller, Accept call, Instant now) {
+        var frameworkId = caller.frameworkId();
         var draft = new Result.Draft();
         var offers = new ArrayList<MadeOffer>();
         var problem = gather(view, frameworkId, call, offers);
@@ -50,8 +48,9 @@ final class AcceptHandler {
         var offered = Resources.sum(offers.stream().map(MadeOffer::resources).toList())
                 .withSharedOnce();
         var role = first.roleOf(frameworkId).orElseThrow();
-        var use = new OfferUse(view, draft, frameworkId, role, agent.get(), offered, faults, now);
-        use.apply(call.operations(), validation, alike);
+        var use = new OfferUse(view, draft, frameworkId, role, agent.get(), offered, caller.faults(), now);
+        var authorization = new LaunchAuthorization(view, draft, caller, role, now);
+        use.apply(authorization.filter(call.operations()), validation, alike);
         Rescinds.holding(view, draft, agent.get(), use.destroyed(), offers);
         boolean used = !use.left().equals(offered);
         if (!used || !call.filters().refuse().isZero()) {

@@ -118,10 +118,22 @@ public sealed interface Command {
             Incarnation incarnation,
             Batch batch,
             Map<TaskId, String> faults,
-            Optional<Ticket> ticket)
+            Optional<Ticket> ticket,
+            List<Role> confinedTo)
             implements Command {
         public FrameworkBatch {
             faults = Map.copyOf(faults);
+            confinedTo = List.copyOf(confinedTo);
+        }
+
+        /** Creates the batch of a caller that is not confined to roles. */
+        public FrameworkBatch(
+                FrameworkId frameworkId,
+                Incarnation incarnation,
+                Batch batch,
+                Map<TaskId, String> faults,
+                Optional<Ticket> ticket) {
+            this(frameworkId, incarnation, batch, faults, ticket, List.of());
         }
     }
 

@@ -196,7 +196,11 @@ public final class Handlers {
             var view = parts.view();
             Plugins.connected(view, command.pluginId(), command.incarnation())
                     .map(framework -> new Caller(
-                            framework.id(), command.incarnation(), Optional.of(command.pluginId()), Map.of()))
+                            framework.id(),
+                            command.incarnation(),
+                            Optional.of(command.pluginId()),
+                            Map.of(),
+                            List.of()))
                     .ifPresent(caller -> parts.accept(schedulerCall.handle(view, caller, call, now)));
         }
     }
@@ -207,7 +211,8 @@ public final class Handlers {
             command.ticket().ifPresent(ticket -> answer(parts, ticket, refusal.get()));
             return;
         }
-        var caller = new Caller(command.frameworkId(), command.incarnation(), Optional.empty(), command.faults());
+        var caller = new Caller(
+                command.frameworkId(), command.incarnation(), Optional.empty(), command.faults(), command.confinedTo());
         for (var call : command.batch().calls()) {
             parts.accept(schedulerCall.handle(parts.view(), caller, call, now));
         }

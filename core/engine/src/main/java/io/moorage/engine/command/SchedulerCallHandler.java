@@ -4,6 +4,7 @@ import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.InverseOfferStatus;
 import io.moorage.api.PluginId;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -28,6 +29,7 @@ import io.moorage.engine.change.LiveChange.AskedAgain;
 import io.moorage.engine.effect.Effect;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,12 +51,16 @@ final class SchedulerCallHandler {
      * @param faults of tasks that ask for what there is not, each with a sentence
      */
     record Caller(
-            FrameworkId frameworkId, Incarnation incarnation, Optional<PluginId> plugin, Map<TaskId, String> faults) {}
+            FrameworkId frameworkId,
+            Incarnation incarnation,
+            Optional<PluginId> plugin,
+            Map<TaskId, String> faults,
+            List<Role> confinedTo) {}
 
     Result.Outcome handle(View view, Caller caller, SchedulerCall call, Instant now) {
         var frameworkId = caller.frameworkId();
         return switch (call) {
-            case Accept c -> answered(view, frameworkId, accept.handle(view, frameworkId, c, caller.faults(), now));
+            case Accept c -> answered(view, frameworkId, accept.handle(view, caller, c, now));
             case Decline c -> answered(view, frameworkId, decline.handle(view, frameworkId, c, now));
             case AcceptInverseOffers c ->
                 InverseOfferAnswers.answer(

@@ -4,6 +4,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OperationId;
 import io.moorage.api.PluginId;
+import io.moorage.api.tenancy.Tenancy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,5 +60,10 @@ public record DecidedFramework(
         return operations.stream()
                 .filter(operation -> operation.status().operationId().equals(operationId))
                 .findFirst();
+    }
+
+    /** Returns whether this is a plugin that separates the workloads of tenants. */
+    public boolean servesTenants() {
+        return plugin.isPresent() && Tenancy.declaredBy(info);
     }
 }

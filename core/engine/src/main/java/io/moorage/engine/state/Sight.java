@@ -3,6 +3,7 @@ package io.moorage.engine.state;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
 
 /** What of a state somebody may see. Agents and their amounts are everybody's; who holds them is not. */
 public interface Sight {
@@ -72,4 +73,26 @@ public interface Sight {
 
     /** How the master was started. */
     boolean flags();
+
+    /** Whether the framework is visible in part: only in the roles that the viewer {@link #owns}. */
+    default boolean shares(DecidedFramework framework) {
+        return false;
+    }
+
+    /** Whether the viewer's token covers the role. */
+    default boolean owns(Role role) {
+        return true;
+    }
+
+    /** Whether a framework's tasks in one role are visible. */
+    default boolean tasksInRole(ClusterState in, FrameworkId of, Role role) {
+        return tasks(in, of)
+                || (owns(role)
+                        && in.decided().framework(of).filter(this::shares).isPresent());
+    }
+
+    /** Whether a task is visible; it may have left the state. */
+    default boolean task(ClusterState in, TaskKey task) {
+        return tasks(in, task.frameworkId());
+    }
 }

@@ -6,8 +6,13 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.pcollections.HashTreePMap;
@@ -22,10 +27,15 @@ public final class SightApplier {
     private final Sight sight;
     private final Set<FrameworkId> frameworks = new HashSet<>();
     private final Set<FrameworkId> withTasks = new HashSet<>();
+    /** The frameworks that are visible only in the viewer's roles. */
+    private final Set<FrameworkId> shared = new HashSet<>();
 
     private SightApplier(ClusterState state, Sight sight) {
         this.state = state;
         this.sight = sight;
+        state.decided().frameworks().values().stream()
+                .filter(sight::shares)
+                .forEach(framework -> shared.add(framework.id()));
         state.decided().frameworks().values().forEach(framework -> see(framework.id(), framework.info()));
         state.live().frameworks().values().forEach(framework -> see(framework.id(), framework.info()));
     }
@@ -63,13 +73,17 @@ public final class SightApplier {
         }
         PMap<TaskKey, KillIntent> kills = all.killIntents();
         for (var task : all.killIntents().keySet()) {
-            kills = withTasks.contains(task.frameworkId()) ? kills : kills.minus(task);
+            kills = sight.task(state, task) ? kills : kills.minus(task);
+        }
+        var known = seen(all.frameworks());
+        for (var id : shared) {
+            known = known.plus(id, ownPart(all.framework(id).orElseThrow()));
         }
         return new Decided(
                 all.nextAgentNumber(),
                 all.nextFrameworkNumber(),
                 agents,
-                seen(all.frameworks()),
+                known,
                 kills,
                 HashTreePMap.empty(),
                 roles(),
@@ -125,6 +139,11 @@ public final class SightApplier {
                                 framework.used()));
             }
         }
+        for (var framework : all.frameworks().values()) {
+            if (shared.contains(framework.id())) {
+                known = known.plus(framework.id(), ownPart(framework, pages.values()));
+            }
+        }
         return new Live(all.epoch(), pages, known, offers(all), inverseOffers(all), all.awaited());
     }
 
@@ -152,8 +171,8 @@ public final class SightApplier {
 
     private LiveAgent seen(LiveAgent agent) {
         PMap<TaskKey, LiveTask> tasks = agent.tasks();
-        for (var task : agent.tasks().keySet()) {
-            tasks = withTasks.contains(task.frameworkId()) ? tasks : tasks.minus(task);
+        for (var task : agent.tasks().values()) {
+            tasks = visible(task.key().frameworkId(), task.role()) ? tasks : tasks.minus(task.key());
         }
         return new LiveAgent(
                 agent.id(),
@@ -164,8 +183,11 @@ public final class SightApplier {
                 agent.agentVersion(),
                 tasks,
                 agent.executors()
-                        .minusAll(agent.executors().keySet().stream()
-                                .filter(key -> !withTasks.contains(key.frameworkId()))
+                        .minusAll(agent.executors().entrySet().stream()
+                                .filter(entry -> !visible(
+                                        entry.getKey().frameworkId(),
+                                        entry.getValue().role()))
+                                .map(Map.Entry::getKey)
                                 .toList()),
                 seen(agent.used()));
     }
@@ -175,5 +197,41 @@ public final class SightApplier {
         return resources.special().isEmpty()
                 ? resources
                 : resources.filter(kind -> kind.reservations().stream().allMatch(owner -> sight.role(owner.role())));
+    }
+
+    private boolean visible(FrameworkId id, Role role) {
+        return withTasks.contains(id) || (shared.contains(id) && sight.owns(role));
+    }
+
+    private FrameworkInfo ownPart(FrameworkInfo info) {
+        var roles = info.roles().stream().filter(sight::owns).toList();
+        return info.in(roles.isEmpty() ? List.of(Role.DEFAULT) : roles);
+    }
+
+    private DecidedFramework ownPart(DecidedFramework all) {
+        return new DecidedFramework(
+                all.id(), ownPart(all.info()), all.plugin(), all.failoverDeadline(), all.tornDownAt(), List.of());
+    }
+
+    private LiveFramework ownPart(LiveFramework all, Collection<AgentPage> visiblePages) {
+        var tasks = visiblePages.stream()
+                .flatMap(page -> page.agents().values().stream())
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> task.key().frameworkId().equals(all.id()))
+                .toList();
+        var places = new HashMap<TaskId, AgentId>();
+        tasks.forEach(task -> places.put(task.key().taskId(), task.agentId()));
+        var used = Resources.sum(tasks.stream()
+                .filter(task -> !task.latest().terminal())
+                .map(task -> task.info().resources().exclusive())
+                .toList());
+        var hidden = all.suppressed().stream().filter(role -> !sight.owns(role)).toList();
+        return new LiveFramework(
+                all.id(),
+                ownPart(all.info()),
+                all.incarnation(),
+                all.suppressed().minusAll(hidden),
+                HashTreePMap.from(places),
+                seen(used));
     }
 }

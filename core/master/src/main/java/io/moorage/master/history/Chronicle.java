@@ -2,6 +2,7 @@ package io.moorage.master.history;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskKey;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * What a Mesos master remembers beside what is: how tasks came to be what they are, those that are over, and when frameworks came.
@@ -42,6 +44,7 @@ public final class Chronicle {
     private final Map<TaskKey, TaskStory> tasks = new ConcurrentHashMap<>();
     private final Map<FrameworkId, FrameworkPast> frameworks = new ConcurrentHashMap<>();
     private final Map<AgentId, Instant> reregistrations = new ConcurrentHashMap<>();
+    private final TaskRoles roles = new TaskRoles();
     private final Listener listener;
     private volatile Counts counts = new Counts(frameworks);
     private volatile boolean standby;
@@ -141,6 +144,7 @@ public final class Chronicle {
     }
 
     private void add(TaskStory task) {
+        roles.record(task.key(), task.role());
         tasks.put(task.key(), task);
         tell(new Happening.TaskAdded(task));
     }
@@ -188,6 +192,7 @@ public final class Chronicle {
     }
 
     private void complete(TaskStory task) {
+        roles.record(task.key(), task.role());
         past(task.key().frameworkId()).complete(task, turnNumber, tasksMax());
     }
 
@@ -236,6 +241,7 @@ public final class Chronicle {
                     .orElse(List.of());
             var story = new TaskStory(key, task.info(), task.role(), task.agentId(), task.state(), earlier);
             var replaced = tasks.put(key, story);
+            roles.record(key, story.role());
             if (knownBefore.isEmpty() || (awaited && replaced == null)) {
                 tell(new Happening.TaskAdded(story));
             } else if (awaited && replaced != null && replaced.state() != story.state()) {
@@ -408,5 +414,15 @@ public final class Chronicle {
     /** Returns the counters; a standby reports none, so that a sum over all masters stays correct. */
     public Counts counts() {
         return standby ? new Counts(Map.of()) : counts;
+    }
+
+    /** Returns the role of a recent task, from any thread. */
+    public Optional<Role> role(TaskKey task) {
+        var past = framework(task.frameworkId());
+        return roles.find(task)
+                .or(() -> Stream.concat(past.unreachable().stream(), past.completed().reversed().stream())
+                        .filter(story -> story.key().equals(task))
+                        .map(TaskStory::role)
+                        .findFirst());
     }
 }

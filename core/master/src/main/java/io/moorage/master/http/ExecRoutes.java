@@ -79,10 +79,7 @@ final class ExecRoutes {
                     404,
                     "Task '%s' is not running.".formatted(key.taskId().value()));
         } else if (authorize(
-                context,
-                key.frameworkId(),
-                Optional.of(task.get().role()),
-                user(task.get().info()))) {
+                context, key, Optional.of(task.get().role()), user(task.get().info()))) {
             reserve(context, agent.orElseThrow(), key, request);
         }
     }
@@ -123,23 +120,28 @@ final class ExecRoutes {
             Answers.later(context, "This master is not the leader.");
         } else if (authorize(
                 context,
-                new FrameworkId(field.apply("frameworkId").orElse("")),
+                new TaskKey(
+                        new FrameworkId(field.apply("frameworkId").orElse("")),
+                        new TaskId(field.apply("taskId").orElse(""))),
                 field.apply("role").map(Role::new),
                 field.apply("user").orElse(""))) {
             Answers.json(context, 200, new JsonObject());
         }
     }
 
-    private boolean authorize(RoutingContext context, FrameworkId frameworkId, Optional<Role> role, String user) {
+    private boolean authorize(RoutingContext context, TaskKey task, Optional<Role> role, String user) {
         var caller = Caller.of(context);
         var denial = parts.loop()
                 .published()
                 .state()
                 .decided()
-                .framework(frameworkId)
+                .framework(task.frameworkId())
                 .map(framework -> parts.visible()
                         .authority()
-                        .execDenial(caller, new ExecPolicy.Container(framework.info(), framework.plugin(), role, user)))
+                        .execDenial(
+                                caller,
+                                new ExecPolicy.Container(framework.info(), framework.plugin(), role, user),
+                                task))
                 .orElse(Optional.of("its framework is unknown"));
         denial.ifPresent(cause -> Answers.refuse(
                 context,

@@ -3,6 +3,7 @@ package io.moorage.master.http;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.LinkProtocol;
@@ -102,8 +103,8 @@ final class FileRoutes {
         return live.filter(framework -> framework.tasks().containsKey(place.taskId()))
                 .flatMap(framework -> loop.published().state().decided().agent(place.agentId()))
                 .flatMap(agent -> loop.published().state().live().agent(agent))
-                .flatMap(agent -> Optional.ofNullable(
-                        agent.tasks().get(new io.moorage.api.TaskKey(place.frameworkId(), place.taskId()))))
+                .flatMap(agent ->
+                        Optional.ofNullable(agent.tasks().get(new TaskKey(place.frameworkId(), place.taskId()))))
                 .filter(task -> !task.latest().terminal())
                 .isPresent();
     }
@@ -135,7 +136,7 @@ final class FileRoutes {
             throw new IllegalArgumentException(
                     "The path must be at most %d characters long.".formatted(PATH_LENGTH_MAX));
         }
-        if (!authority.sandbox(Caller.of(context), frameworkId)) {
+        if (!authority.sandbox(Caller.of(context), new TaskKey(frameworkId, taskId))) {
             Answers.refuse(
                     context,
                     403,

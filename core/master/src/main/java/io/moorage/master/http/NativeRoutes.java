@@ -106,6 +106,7 @@ public final class NativeRoutes {
                         parts.plugins(),
                         parts.responses(),
                         parts.audit(),
+                        parts.visible().authority(),
                         !parts.gate().mayChange(Caller.ANYBODY))::handle);
         router.route(ROOT + "/*").handler(parts.audit()::follow);
         router.route(ROOT + "/*").handler(NativeReads.guard(parts.loop()));

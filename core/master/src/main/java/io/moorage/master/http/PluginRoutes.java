@@ -3,6 +3,7 @@ package io.moorage.master.http;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
 import io.moorage.endpoints.BoundedBody;
+import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
@@ -26,6 +27,7 @@ final class PluginRoutes {
     private final PluginHost plugins;
     private final PendingResponses responses;
     private final AuditLog audit;
+    private final Authority authority;
     private final boolean tokensInUse;
 
     PluginRoutes(
@@ -34,7 +36,9 @@ final class PluginRoutes {
             PluginHost plugins,
             PendingResponses responses,
             AuditLog audit,
+            Authority authority,
             boolean tokensInUse) {
+        this.authority = authority;
         this.tokensInUse = tokensInUse;
         this.vertx = vertx;
         this.loop = loop;
@@ -88,7 +92,8 @@ final class PluginRoutes {
                 path,
                 query,
                 headers(context),
-                Blob.of(body.getBytes()));
+                Blob.of(body.getBytes()),
+                authority.requester(Caller.of(context)));
         if (!answerer.request(id, asked)) {
             responses.refused(id);
         }

@@ -5,14 +5,16 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the names of frameworks and roles that somebody may not see out of sentences about the cluster. What is said stays: that something
+ * Takes the names of frameworks, tasks and roles that somebody may not see out of sentences about the cluster. What is said stays: that something
  * is kept for another role helps who waits, and whose it is does not.
  */
 final class Redaction {
@@ -30,15 +32,23 @@ final class Redaction {
 
     private final NavigableSet<String> hidden = new TreeSet<>();
     private final Sight sight;
+    /** The IDs of frameworks whose recent decisions may concern the tasks of other tenants. */
+    private final Set<String> shared = new HashSet<>();
 
     private Redaction(ClusterState state, Sight sight) {
         this.sight = sight;
         for (var framework : state.decided().frameworks().values()) {
-            if (!sight.framework(framework.info())) {
+            if (sight.shares(framework)) {
+                shared.add(framework.id().value());
+            } else if (!sight.framework(framework.info())) {
                 hidden.add(framework.id().value());
                 hidden.add(framework.info().name());
             }
         }
+        state.agents().stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> !sight.tasksInRole(state, task.key().frameworkId(), task.role()))
+                .forEach(task -> hidden.add(task.key().taskId().value()));
         Stream.of(
                         state.decided().roles().keySet().stream(),
                         state.decided().frameworks().values().stream()
@@ -66,6 +76,9 @@ final class Redaction {
         }
         var copy = new JsonObject();
         object.forEach(field -> copy.put(field.getKey(), redacted(field.getValue())));
+        if (object.containsKey("lately") && shared.contains(object.getString("frameworkId"))) {
+            copy.put("lately", new JsonArray());
+        }
         return copy;
     }
 

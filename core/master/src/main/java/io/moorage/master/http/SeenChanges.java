@@ -40,8 +40,8 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.FrameworkDisconnected c -> framework(c.frameworkId());
             case DurableChange.FrameworkTornDown c -> framework(c.frameworkId());
             case DurableChange.KillIntended c ->
-                tasks(c.task().frameworkId()) && c.preemption().isEmpty();
-            case DurableChange.KillSettled c -> tasks(c.task().frameworkId());
+                sight.task(state.get(), c.task()) && c.preemption().isEmpty();
+            case DurableChange.KillSettled c -> sight.task(state.get(), c.task());
             case DurableChange.PluginEntriesChanged c -> false;
             case DurableChange.PluginEntryPut c -> false;
             case DurableChange.PluginEntryDeleted c -> false;
@@ -95,12 +95,12 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case LiveChange.AskedAgain c -> framework(c.frameworkId());
             case LiveChange.RolesSuppressed c -> framework(c.frameworkId());
             case LiveChange.RolesRevived c -> framework(c.frameworkId());
-            case LiveChange.TasksLaunched c -> tasks(c.frameworkId());
+            case LiveChange.TasksLaunched c -> sight.tasksInRole(state.get(), c.frameworkId(), c.role());
             case LiveChange.ExecutorAdded c -> tasks(c.executor().frameworkId());
             case LiveChange.ExecutorRemoved c -> tasks(c.executor().frameworkId());
-            case LiveChange.TaskAccepted c -> tasks(c.task().frameworkId());
-            case LiveChange.TaskUpdated c -> tasks(c.task().frameworkId());
-            case LiveChange.TaskForgotten c -> tasks(c.task().frameworkId());
+            case LiveChange.TaskAccepted c -> sight.task(state.get(), c.task());
+            case LiveChange.TaskUpdated c -> sight.task(state.get(), c.task());
+            case LiveChange.TaskForgotten c -> sight.task(state.get(), c.task());
             case LiveChange.InverseOfferMade c -> framework(c.frameworkId());
             case LiveChange.InverseOfferEnded c -> framework(c.frameworkId());
             case LiveChange.InverseOfferAnswered c -> framework(c.frameworkId());

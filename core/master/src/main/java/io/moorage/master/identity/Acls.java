@@ -1,10 +1,12 @@
 package io.moorage.master.identity;
 
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.UserAcl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Mesos' access control lists: for each action rules of whom and what, of which the first that matches decides; where none does,
@@ -117,5 +119,18 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
     /** @throws IllegalArgumentException with a sentence if it is none */
     public static Acls parse(String json) {
         return AclReader.read(json);
+    }
+
+    /** Returns the decisions of {@code run_tasks} for one caller, in a form that plugins can apply. */
+    UserAcl users(Caller caller) {
+        if (caller.owner()) {
+            return new UserAcl(root, Map.of(), true);
+        }
+        var named = rules.getOrDefault(Action.RUN_TASK, List.of()).stream()
+                .flatMap(rule -> rule.objects().values().stream())
+                .distinct()
+                .collect(Collectors.toMap(
+                        user -> user, user -> allow(Action.RUN_TASK, caller.principal(), Optional.of(user))));
+        return new UserAcl(root, named, allow(Action.RUN_TASK, caller.principal(), Optional.empty()));
     }
 }

@@ -4,9 +4,14 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.explain.Question.Subject;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
+import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.wire.scheduler.OperationAccess;
@@ -14,6 +19,7 @@ import io.moorage.wire.scheduler.Permissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What callers may, by access control lists and by what their token confines them to. Each command of an operator is judged here, however it came. */
@@ -30,9 +36,13 @@ public final class Authority {
 
     private final Acls acls;
     private final MasterLoop loop;
+    private final LaunchPolicy policy;
+    private final Function<TaskKey, Optional<Role>> recordedRoles;
 
-    public Authority(Acls acls, MasterLoop loop) {
-        this.acls = acls;
+    public Authority(IdentityConfig config, MasterLoop loop, Function<TaskKey, Optional<Role>> recordedRoles) {
+        this.acls = config.acls();
+        this.policy = config.launchPolicy();
+        this.recordedRoles = recordedRoles;
         this.loop = loop;
     }
 
@@ -79,6 +89,35 @@ public final class Authority {
         }
 
         @Override
+        public boolean shares(DecidedFramework framework) {
+            return caller.confined()
+                    && framework.servesTenants()
+                    && aclsAllow(caller, Action.VIEW_FRAMEWORK, framework.info())
+                    && aclsAllow(caller, Action.VIEW_TASK, framework.info());
+        }
+
+        @Override
+        public boolean owns(Role role) {
+            return caller.within(role);
+        }
+
+        @Override
+        public boolean task(ClusterState in, TaskKey task) {
+            if (in.decided().framework(task.frameworkId()).filter(this::shares).isEmpty()) {
+                return tasks(in, task.frameworkId());
+            }
+            return in.live()
+                    .framework(task.frameworkId())
+                    .map(framework -> framework.tasks().get(task.taskId()))
+                    .flatMap(in::agent)
+                    .map(agent -> agent.tasks().get(task))
+                    .map(LiveTask::role)
+                    .or(() -> recordedRoles.apply(task))
+                    .filter(this::owns)
+                    .isPresent();
+        }
+
+        @Override
         public boolean role(Role role) {
             return allows(caller, Action.VIEW_ROLE, role);
         }
@@ -114,7 +153,34 @@ public final class Authority {
         return framework(id)
                 .map(info -> sight(caller).framework(info)
                         && allowsOf(caller, Action.ACCESS_SANDBOX, info, Optional.of(info.user())))
-                .orElse(true); // what is not there has no files
+                .orElse(!caller.confined()); // Agents may still have the sandboxes of a deleted framework.
+    }
+
+    /** Whether the caller may read the files of one task. */
+    public boolean sandbox(Caller caller, TaskKey task) {
+        return sandbox(caller, task.frameworkId())
+                || (sight(caller).task(loop.published().state(), task)
+                        && framework(task.frameworkId())
+                                .filter(info -> aclsAllow(caller, Action.ACCESS_SANDBOX, info))
+                                .isPresent());
+    }
+
+    private boolean aclsAllow(Caller caller, Action action, FrameworkInfo framework) {
+        return acls.allow(action, caller.principal(), Optional.of(framework.user()));
+    }
+
+    private boolean shares(Sight sight, FrameworkId id) {
+        return loop.published()
+                .state()
+                .decided()
+                .framework(id)
+                .filter(sight::shares)
+                .isPresent();
+    }
+
+    /** Returns the caller as plugins receive it. */
+    public Requester requester(Caller caller) {
+        return new Requester(caller.principal(), caller.roles(), policy, acls.users(caller));
     }
 
     /** Whether they may read the files of all tasks that they see. */
@@ -123,8 +189,10 @@ public final class Authority {
     }
 
     /** Returns why the caller may not run commands in a container; empty if it may. */
-    public Optional<String> execDenial(Caller caller, ExecPolicy.Container container) {
-        return ExecPolicy.denial(acls, caller, container);
+    public Optional<String> execDenial(Caller caller, ExecPolicy.Container container, TaskKey task) {
+        return ExecPolicy.denial(acls, caller, container)
+                .or(() ->
+                        ExecPolicy.launchDenial(policy, caller, loop.published().state(), task));
     }
 
     private Optional<FrameworkInfo> framework(FrameworkId id) {
@@ -145,13 +213,13 @@ public final class Authority {
         return !caller.readOnly() && allows(caller, Action.MANAGE_PLUGIN, plugin);
     }
 
-    /** The routes of a plugin tell of its framework and its tasks, all of them. */
+    /** Whether the caller may use a plugin's routes, which show all its tasks unless it separates tenants. */
     public boolean mayUse(Caller caller, PluginId plugin, boolean reads) {
         var sight = sight(caller);
-        var its =
-                loop.published().state().decided().plugin(plugin).frameworkId().flatMap(this::framework);
-        boolean sees =
-                its.map(info -> sight.framework(info) && sight.tasks(info)).orElse(sight == Sight.ALL);
+        var id = loop.published().state().decided().plugin(plugin).frameworkId();
+        var its = id.flatMap(this::framework);
+        boolean sees = id.filter(known -> shares(sight, known)).isPresent()
+                || its.map(info -> sight.framework(info) && sight.tasks(info)).orElse(sight == Sight.ALL);
         return sees
                 && (reads
                         || (!caller.readOnly()
@@ -256,7 +324,9 @@ public final class Authority {
         var sight = sight(caller);
         return switch (subject) {
             case Subject.OfFramework of ->
-                framework(of.frameworkId()).map(sight::framework).orElse(true);
+                framework(of.frameworkId()).map(sight::framework).orElse(true)
+                        || (shares(sight, of.frameworkId())
+                                && of.role().filter(sight::owns).isPresent());
             // It tells of everybody in the role.
             case Subject.OfRole of -> sight == Sight.ALL;
         };

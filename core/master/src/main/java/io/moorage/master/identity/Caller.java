@@ -2,6 +2,7 @@ package io.moorage.master.identity;
 
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Tenancy;
 import io.moorage.engine.change.IssuedToken;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -58,6 +59,9 @@ public record Caller(
 
     /** A framework is theirs if all of it is; one that is in no role is its own principal's alone. */
     boolean within(FrameworkInfo framework) {
+        if (confined() && Tenancy.declaredBy(framework)) {
+            return false; // It may have, or have had, the tasks of any role.
+        }
         return !confined()
                 || (framework.roles().isEmpty()
                         ? principal.isPresent() && principal.equals(framework.principal())

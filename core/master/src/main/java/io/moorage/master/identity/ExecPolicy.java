@@ -3,6 +3,12 @@ package io.moorage.master.identity;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.Tenancy;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveTask;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -30,8 +36,11 @@ public final class ExecPolicy {
         if (caller.owner()) {
             return Optional.empty();
         }
+        boolean shared = container.plugin().isPresent()
+                && container.role().isPresent()
+                && Tenancy.declaredBy(container.framework());
         if (caller.readOnly()
-                || !caller.within(container.framework())
+                || !(shared || caller.within(container.framework()))
                 || !container.role().map(caller::within).orElse(true)) {
             return Optional.of("the token is read-only or restricted to other roles");
         }
@@ -51,5 +60,46 @@ public final class ExecPolicy {
                 .findFirst()
                 .map(need ->
                         "the '%s' ACLs deny it".formatted(need.getKey().keys().getFirst()));
+    }
+
+    /**
+     * Returns why the launch policy denies the caller. A tenant may enter only a container that it could have launched.
+     *
+     * @param container names a task, or the executor of one or more tasks
+     */
+    static Optional<String> launchDenial(LaunchPolicy policy, Caller caller, ClusterState state, TaskKey container) {
+        var requester = Requester.of(caller.roles(), policy);
+        if (caller.owner() || requester.equals(Requester.UNRESTRICTED)) {
+            return Optional.empty();
+        }
+        var tasks = state.agents().stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> runsIn(task, container))
+                .toList();
+        if (tasks.stream()
+                .flatMap(task -> requester.rules(task.role()).stream())
+                .anyMatch(rules -> !rules.exec())) {
+            return Optional.of("launch policy rule 'exec' denies it");
+        }
+        if (!caller.confined()) {
+            return Optional.empty();
+        }
+        return tasks.isEmpty()
+                ? Optional.of("the container has no task")
+                : tasks.stream()
+                        .flatMap(task -> requester.violation(task.role(), task.info()).stream())
+                        .findFirst()
+                        .map(message -> "your token could not launch it (%s)".formatted(message));
+    }
+
+    private static boolean runsIn(LiveTask task, TaskKey container) {
+        return task.key().equals(container)
+                || (task.key().frameworkId().equals(container.frameworkId())
+                        && task.info()
+                                .executor()
+                                .filter(executor -> executor.executorId()
+                                        .value()
+                                        .equals(container.taskId().value()))
+                                .isPresent());
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import io.moorage.api.tenancy.LaunchPolicy;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,7 +20,8 @@ public record IdentityConfig(
         boolean frameworks,
         Credentials credentials,
         Acls acls,
-        Optional<Path> secret) {
+        Optional<Path> secret,
+        LaunchPolicy launchPolicy) {
     public IdentityConfig {
         readonly |= secret.isPresent();
         readwrite |= secret.isPresent();
@@ -28,16 +30,17 @@ public record IdentityConfig(
 
     /** Nobody is asked: for loopback. */
     public static final IdentityConfig OPEN =
-            new IdentityConfig(false, false, false, Credentials.NONE, Acls.NONE, Optional.empty());
+            new IdentityConfig(false, false, false, Credentials.NONE, Acls.NONE, Optional.empty(), LaunchPolicy.NONE);
 
     /** Everybody is asked. */
     public static IdentityConfig asking(Credentials credentials, Acls acls) {
-        return new IdentityConfig(true, true, true, credentials, acls, Optional.empty());
+        return new IdentityConfig(true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE);
     }
 
     /** The same with the secret of a cluster. */
     public IdentityConfig with(Path clusterSecret) {
-        return new IdentityConfig(readonly, readwrite, frameworks, credentials, acls, Optional.of(clusterSecret));
+        return new IdentityConfig(
+                readonly, readwrite, frameworks, credentials, acls, Optional.of(clusterSecret), launchPolicy);
     }
 
     public boolean asksSomebody() {

@@ -218,7 +218,7 @@ public final class SchedulerRoutes {
         switch (submit.answer()) {
             case QUEUED -> {
                 boolean nothing = submit.batch().calls().isEmpty();
-                if (nothing || loop.offer(epoch, command(submit, Optional.empty()))) {
+                if (nothing || loop.offer(epoch, command(context, submit, Optional.empty()))) {
                     chronicle.counts().read(call, submit.batch());
                     streams.stream(submit.incarnation())
                             .filter(stream -> !submit.told().isEmpty())
@@ -233,19 +233,24 @@ public final class SchedulerRoutes {
             case COMMITTED ->
                 tickets.submit(
                         context,
-                        ticket -> command(submit, Optional.of(ticket)),
+                        ticket -> command(context, submit, Optional.of(ticket)),
                         new MesosReply(202, done -> FrameworkAudit.killed(audit, done, call, 202)));
             case UPDATED ->
                 tickets.submit(
                         context,
-                        ticket -> command(submit, Optional.of(ticket)),
+                        ticket -> command(context, submit, Optional.of(ticket)),
                         new MesosReply(200, done -> streams.subscriptions().updated(submit.incarnation(), call)));
         }
     }
 
-    private static Command command(Verdict.Submit submit, Optional<Ticket> ticket) {
+    private static Command command(RoutingContext context, Verdict.Submit submit, Optional<Ticket> ticket) {
         return new Command.FrameworkBatch(
-                submit.frameworkId(), submit.incarnation(), submit.batch(), submit.faults(), ticket);
+                submit.frameworkId(),
+                submit.incarnation(),
+                submit.batch(),
+                submit.faults(),
+                ticket,
+                Caller.of(context).roles());
     }
 
     /** In Mesos' manner: an empty body, or a sentence. */

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -116,7 +117,7 @@ final class Cluster {
                             .toList(),
                     state.live().offers().of(id),
                     chronicle,
-                    false);
+                    task -> false);
         });
     }
 
@@ -173,7 +174,7 @@ final class Cluster {
      * A framework that is not over, or one of the last that are.
      *
      * @param tasks that agents have
-     * @param tasksSeen whether its tasks may be shown, those that are over, too
+     * @param tasksSeen which of its unreachable and completed tasks may be shown
      */
     record Framework(
             DecidedFramework decided,
@@ -182,7 +183,7 @@ final class Cluster {
             List<PlacedExecutor> executors,
             List<MadeOffer> offers,
             Chronicle chronicle,
-            boolean tasksSeen) {
+            Predicate<TaskStory> tasksSeen) {
         String id() {
             return decided.id().value();
         }
@@ -227,11 +228,11 @@ final class Cluster {
         }
 
         List<TaskStory> unreachable() {
-            return tasksSeen ? past().unreachable() : List.of();
+            return past().unreachable().stream().filter(tasksSeen).toList();
         }
 
         List<TaskStory> completed() {
-            return tasksSeen ? past().completed() : List.of();
+            return past().completed().stream().filter(tasksSeen).toList();
         }
 
         Stream<TaskStory> everyTask() {
@@ -305,7 +306,7 @@ final class Cluster {
                 executorsByFramework.getOrDefault(decided.id(), List.of()),
                 offersByFramework.getOrDefault(decided.id(), List.of()),
                 chronicle,
-                published.sight().tasks(decided.info()));
+                task -> published.sight().tasksInRole(state, decided.id(), task.role()));
     }
 
     /** Those that are not over, and the last ones that are. */

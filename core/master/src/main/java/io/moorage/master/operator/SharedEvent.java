@@ -55,11 +55,14 @@ final class SharedEvent {
     private Optional<Message> message(Sight sight) {
         return switch (happening) {
             case Happening.TaskAdded added ->
-                sight.tasks(after, added.task().key().frameworkId())
+                sight.tasksInRole(
+                                after,
+                                added.task().key().frameworkId(),
+                                added.task().role())
                         ? Optional.of(event("TASK_ADDED", "TaskAdded", "task", ClusterMessages.task(added.task())))
                         : Optional.empty();
             case Happening.TaskUpdated updated ->
-                sight.tasks(after, updated.task().frameworkId()) ? Optional.of(message(updated)) : Optional.empty();
+                sight.task(after, updated.task()) ? Optional.of(message(updated)) : Optional.empty();
             case Happening.AgentAdded added ->
                 Cluster.agent(added.after(), added.agentId(), sight, chronicle)
                         .map(agent -> event("AGENT_ADDED", "AgentAdded", "agent", ClusterMessages.agent(agent)));

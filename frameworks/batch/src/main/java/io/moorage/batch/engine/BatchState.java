@@ -4,6 +4,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.RoleUse;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All that this framework knows, in memory, and the only way to change it: each change also becomes a put or a delete. Those wait here
@@ -53,8 +55,17 @@ public final class BatchState {
         return Collections.unmodifiableCollection(jobs.values());
     }
 
+    /** Returns the jobs in the caller's roles. */
+    public Stream<Job> jobs(Requester caller) {
+        return jobs().stream().filter(job -> caller.owns(job.definition().role()));
+    }
+
     public Optional<Job> job(String id) {
         return Optional.ofNullable(jobs.get(id));
+    }
+
+    public Optional<Job> job(Requester caller, String id) {
+        return job(id).filter(job -> caller.owns(job.definition().role()));
     }
 
     /** Of the jobs that it is to run after, those that have not succeeded. One that is forgotten had: see {@link #waitingFor}. */

@@ -10,6 +10,7 @@ import io.moorage.batch.model.Refusal.Kind;
 import io.moorage.batch.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.spec.Admission;
 import io.moorage.workload.task.Reconciliation;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -41,7 +42,12 @@ public final class Commands {
         };
     }
 
-    private Result<Job> create(Turn turn, JobDefinition definition, boolean keep) {
+    private Result<Job> create(Turn turn, JobDefinition given, boolean keep) {
+        var admission = Admission.of(turn.caller(), given.spec(), Optional.empty());
+        if (admission.rejection().isPresent()) {
+            return Result.refused(Kind.FORBIDDEN, "%s", admission.rejection().get());
+        }
+        var definition = given.withSpec(admission.spec());
         var id = definition.id();
         var same = state.job(id);
         if (same.isPresent() || state.isSetAside(id)) {
@@ -68,7 +74,7 @@ public final class Commands {
             return Result.refused(Kind.INVALID, "%s", RoleUse.noRoom(definition.role()));
         }
         var missing = definition.after().stream()
-                .filter(other -> state.job(other).isEmpty())
+                .filter(other -> state.job(turn.caller(), other).isEmpty())
                 .findFirst();
         if (missing.isPresent()) {
             return Result.refused(
@@ -134,6 +140,11 @@ public final class Commands {
         }
         var waiting = state.waitingFor(id);
         if (!waiting.isEmpty() && job.filter(Job::succeeded).isEmpty()) {
+            if (!turn.caller().owns(waiting.getFirst().definition().role())) {
+                return Optional.of(Refusal.of(
+                        Kind.FORBIDDEN,
+                        "A job of another role depends on job '%s'. Ask an operator to remove it.".formatted(id)));
+            }
             return Optional.of(Refusal.of(
                     Kind.CONFLICT,
                     "Job '%s' depends on job '%s', which has not succeeded. Remove '%s' first."

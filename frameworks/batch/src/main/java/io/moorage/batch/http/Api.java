@@ -3,6 +3,7 @@ package io.moorage.batch.http;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
+import io.moorage.batch.model.Refusal;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -14,10 +15,12 @@ public final class Api {
     /** Of the segments of {@link #PATH}. */
     private static final int PREFIX = 3;
 
+    private final BatchEngine engine;
     private final JobRoutes jobs;
     private final ResultRoutes results;
 
     public Api(BatchEngine engine) {
+        this.engine = engine;
         jobs = new JobRoutes(engine);
         results = new ResultRoutes(engine);
     }
@@ -25,6 +28,11 @@ public final class Api {
     public Response handle(Turn turn, Request request) {
         var call = Call.of(request);
         var rest = call.from(PREFIX).segments();
+        if (!rest.isEmpty()
+                && turn.caller().confined()
+                && engine.state().job(turn.caller(), rest.get(0)).isEmpty()) {
+            return RefusalAnswer.of(Refusal.noJob(rest.get(0)));
+        }
         return switch (rest.size()) {
             case 0 -> jobs.handleAll(turn, call);
             case 1 -> jobs.handleOne(turn, call, rest.get(0));

@@ -37,8 +37,8 @@ final class JobRoutes {
         var body = JsonText.object()
                 .put("frameworkId", engine.frameworkId().map(id -> id.value()).orElse(null));
         var jobs = body.putArray("jobs");
-        engine.state().jobs().forEach(job -> jobs.add(JobJson.summary(job, turn.now())));
-        if (!engine.state().setAside().isEmpty()) {
+        engine.state().jobs(turn.caller()).forEach(job -> jobs.add(JobJson.summary(job, turn.now())));
+        if (!turn.caller().confined() && !engine.state().setAside().isEmpty()) {
             var unreadable = body.putObject("unreadableRecords");
             engine.state().setAside().forEach(unreadable::put);
         }

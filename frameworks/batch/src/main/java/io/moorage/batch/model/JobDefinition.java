@@ -83,4 +83,8 @@ public record JobDefinition(
     public int tasks() {
         return work.range().count();
     }
+
+    public JobDefinition withSpec(TaskSpec changed) {
+        return new JobDefinition(id, work, concurrency, changed, timeoutSeconds, retry, after, forgetAfterSeconds);
+    }
 }

@@ -15,6 +15,7 @@ public record Refusal(Kind kind, String message, List<Problem> details) {
     /** Each is one HTTP status; the caller is who must act, always. */
     public enum Kind {
         MALFORMED(400),
+        FORBIDDEN(403),
         NOT_FOUND(404),
         CONFLICT(409),
         INVALID(422);

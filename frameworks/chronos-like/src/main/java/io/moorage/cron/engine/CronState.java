@@ -3,6 +3,7 @@ package io.moorage.cron.engine;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.Waves.Wave;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All that this framework knows, in memory, and the only way to change it: each change also becomes a put or a delete. Those
@@ -66,6 +68,11 @@ public final class CronState {
         return jobs.values().stream().sorted(Comparator.comparing(Job::name)).toList();
     }
 
+    /** Returns the jobs in the caller's roles. */
+    public Stream<Job> jobs(Requester caller) {
+        return jobs().stream().filter(job -> caller.owns(job.definition().role()));
+    }
+
     /** Declares that this state came from a backup, and may lack launches up to the given time. */
     public void restoredFromBackup(Instant at) {
         restoredAt = at;
@@ -92,6 +99,10 @@ public final class CronState {
 
     public Optional<Job> job(JobName name) {
         return Optional.ofNullable(jobs.get(name));
+    }
+
+    public Optional<Job> job(Requester caller, JobName name) {
+        return job(name).filter(job -> caller.owns(job.definition().role()));
     }
 
     /** The jobs that have this one as a parent. */

@@ -74,7 +74,11 @@ public final class Api {
                 switch (reader.apply(body.value())) {
                     case Result.Refused<JobDefinition> refused -> ChronosAnswer.bad(refused.sentence());
                     case Result.Ok<JobDefinition> job ->
-                        ChronosAnswer.done(engine.commands().put(turn, job.value(), Counters.read(body.value())));
+                        new JobAccess(engine.state(), turn.caller())
+                                .admit(
+                                        job.value(),
+                                        admitted -> ChronosAnswer.done(
+                                                engine.commands().put(turn, admitted, Counters.read(body.value()))));
                 };
         };
     }

@@ -46,7 +46,12 @@ record DryRunRoute(CronEngine engine) {
         var read =
                 job.path("parents").isEmpty() ? JobReader.readScheduled(job, turn.now()) : JobReader.readDependent(job);
         return respond(
-                read, definition -> respond(engine.commands().preview(turn, definition, pending), this::describe));
+                read,
+                given -> new JobAccess(engine.state(), turn.caller())
+                        .admit(
+                                given,
+                                definition ->
+                                        respond(engine.commands().preview(turn, definition, pending), this::describe)));
     }
 
     private Response describe(Job job) {

@@ -16,24 +16,24 @@ final class GraphRoutes {
 
     Response handle(Turn turn, Call call) {
         return switch (String.join("/", call.rest())) {
-            case "dot" -> Answer.text(200, dot());
-            case "csv" -> Answer.text(200, csv());
+            case "dot" -> Answer.text(200, dot(turn));
+            case "csv" -> Answer.text(200, csv(turn));
             default -> ChronosAnswer.unknown(call);
         };
     }
 
-    private String dot() {
+    private String dot(Turn turn) {
         var text = new StringBuilder("digraph G {\n");
-        for (var job : state.jobs()) {
+        for (var job : state.jobs(turn.caller()).toList()) {
             text.append("  \"%s\"\n".formatted(job.name()));
             job.parents().forEach(parent -> text.append("  \"%s\" -> \"%s\"\n".formatted(parent, job.name())));
         }
         return text.append("}\n").toString();
     }
 
-    private String csv() {
+    private String csv(Turn turn) {
         var text = new StringBuilder();
-        for (var job : state.jobs()) {
+        for (var job : state.jobs(turn.caller()).toList()) {
             text.append("node,%s,%s,%s\n"
                     .formatted(job.name(), SummaryJson.status(job), SummaryJson.condition(job, state)));
             job.parents().forEach(parent -> text.append("link,%s,%s\n".formatted(parent, job.name())));

@@ -7,7 +7,6 @@ import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.CronState;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
-import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -34,22 +33,25 @@ final class JobRoutes {
 
     Response list(Turn turn, Call call) {
         return switch (String.join("/", call.rest())) {
-            case "" -> array(state.jobs().stream());
-            case "search" -> search(call);
+            case "" -> array(state.jobs(turn.caller()));
+            case "search" -> search(turn, call);
             case "summary" ->
                 Answer.json(
                         200,
                         SummaryJson.write(
-                                state, number(call, "limit", Integer.MAX_VALUE, Integer.MAX_VALUE), explained(call)));
+                                state,
+                                turn.caller(),
+                                number(call, "limit", Integer.MAX_VALUE, Integer.MAX_VALUE),
+                                explained(call)));
             default -> ChronosAnswer.unknown(call);
         };
     }
 
-    private Response search(Call call) {
+    private Response search(Turn turn, Call call) {
         var name = lower(call, "name");
         var command = lower(call, "command");
         var any = lower(call, "any");
-        return array(state.jobs().stream()
+        return array(state.jobs(turn.caller())
                 .filter(job -> has(job.name().value(), name) && has(line(job), command))
                 .filter(job -> has(job.name().value(), any) || has(line(job), any))
                 .skip(number(call, "offset", 0, Integer.MAX_VALUE))
@@ -84,7 +86,8 @@ final class JobRoutes {
 
     /** How long the runs of each job took. */
     Response compare(Turn turn, Call call) {
-        var histories = state.jobs().stream().collect(Collectors.toMap(Job::name, job -> state.history(job.name())));
+        var histories =
+                state.jobs(turn.caller()).collect(Collectors.toMap(Job::name, job -> state.history(job.name())));
         return StatJson.compare(String.join("/", call.rest()), histories)
                 .map(body -> Answer.json(200, body))
                 .orElseGet(() -> ChronosAnswer.unknown(call));
@@ -94,28 +97,33 @@ final class JobRoutes {
         var path = call.rest();
         if (path.size() == 2 && path.get(0).equals("success")) {
             return call.method().equals("PUT")
-                    ? withName(path.get(1), name -> success(turn, name))
+                    ? access(turn).withName(path.get(1), name -> success(turn, name))
                     : ChronosAnswer.method(call, "PUT");
         }
         if (path.size() == 2 && path.get(0).equals("stat")) {
             return call.method().equals("GET")
-                    ? withJob(path.get(1), job -> StatJson.write(job, state.history(job.name())))
+                    ? withJob(turn, path.get(1), job -> StatJson.write(job, state.history(job.name())))
                     : ChronosAnswer.method(call, "GET");
         }
         if (path.size() != 1) {
             return ChronosAnswer.unknown(call);
         }
         return switch (call.method()) {
-            case "GET" -> withJob(path.get(0), job -> job(call, job, turn.now()));
+            case "GET" -> withJob(turn, path.get(0), job -> job(call, job, turn.now()));
             case "PUT" ->
-                withName(
-                        path.get(0),
-                        name -> ChronosAnswer.done(engine.commands()
-                                .runNow(turn, name, call.parameter("arguments").orElse(""))));
+                access(turn)
+                        .withName(
+                                path.get(0),
+                                name -> run(
+                                        turn, name, call.parameter("arguments").orElse("")));
             case "DELETE" ->
-                withName(
-                        path.get(0),
-                        name -> ChronosAnswer.done(engine.commands().delete(turn, name)));
+                access(turn)
+                        .withName(
+                                path.get(0),
+                                name -> access(turn)
+                                        .deleteRejection(name)
+                                        .orElseGet(() -> ChronosAnswer.done(
+                                                engine.commands().delete(turn, name))));
             default -> ChronosAnswer.method(call, "GET, PUT or DELETE");
         };
     }
@@ -135,18 +143,22 @@ final class JobRoutes {
                 .orElseGet(() -> Answer.text(200, "marked job %s as successful: true".formatted(name)));
     }
 
-    private Response withJob(String text, Function<Job, JsonNode> answer) {
-        return withName(
-                text,
-                name -> state.job(name)
-                        .map(job -> Answer.json(200, answer.apply(job)))
-                        .orElseGet(() -> ChronosAnswer.done(Commands.noJob(name))));
+    private Response withJob(Turn turn, String text, Function<Job, JsonNode> answer) {
+        return access(turn)
+                .withName(
+                        text,
+                        name -> state.job(name)
+                                .map(job -> Answer.json(200, answer.apply(job)))
+                                .orElseGet(() -> ChronosAnswer.done(Commands.noJob(name))));
     }
 
-    static Response withName(String text, Function<JobName, Response> answer) {
-        return switch (JobName.parse(text)) {
-            case Result.Ok<JobName> ok -> answer.apply(ok.value());
-            case Result.Refused<JobName> refused -> ChronosAnswer.bad(refused.sentence());
-        };
+    private Response run(Turn turn, JobName name, String arguments) {
+        return access(turn)
+                .runRejection(name, arguments)
+                .orElseGet(() -> ChronosAnswer.done(engine.commands().runNow(turn, name, arguments)));
+    }
+
+    private JobAccess access(Turn turn) {
+        return new JobAccess(state, turn.caller());
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.CronState;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.Trigger;
@@ -11,10 +12,10 @@ import io.moorage.workload.json.JsonText;
 final class SummaryJson {
     private SummaryJson() {}
 
-    static JsonNode write(CronState state, int limit, boolean explained) {
+    static JsonNode write(CronState state, Requester caller, int limit, boolean explained) {
         var body = JsonText.object();
         var jobs = body.putArray("jobs");
-        state.jobs().stream().limit(limit).forEach(job -> {
+        state.jobs(caller).limit(limit).forEach(job -> {
             var json = jobs.addObject();
             write(json, job, state);
             if (explained) {

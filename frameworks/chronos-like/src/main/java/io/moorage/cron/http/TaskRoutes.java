@@ -20,9 +20,10 @@ final class TaskRoutes {
         var path = call.rest();
         if (path.size() == 2 && path.get(0).equals("kill")) {
             return call.method().equals("DELETE")
-                    ? JobRoutes.withName(
-                            path.get(1),
-                            name -> ChronosAnswer.done(engine.commands().kill(turn, name)))
+                    ? new JobAccess(engine.state(), turn.caller())
+                            .withName(
+                                    path.get(1),
+                                    name -> ChronosAnswer.done(engine.commands().kill(turn, name)))
                     : ChronosAnswer.method(call, "DELETE");
         }
         if (path.size() == 1) {

@@ -79,4 +79,14 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                         policy.completionMax),
                 labels);
     }
+
+    /** Returns a copy with another specification, whose user is stored as {@code runAsUser}. */
+    public JobDefinition withSpec(TaskSpec changed) {
+        var named = new Labels(
+                labels.owner(),
+                labels.ownerName(),
+                labels.description(),
+                changed.user().orElse(labels.runAsUser()));
+        return new JobDefinition(name, trigger, changed, policy, named);
+    }
 }

@@ -51,7 +51,7 @@ public final class Commands {
 
     /** Changes an app, or makes it. {@code partial}: fields that are absent stay as they are. */
     public Result<Change> update(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        return switch (readUpdate(id, body, partial)) {
+        return switch (readUpdate(view(turn), id, body, partial)) {
             case Result.Refused<AppDefinition> refused -> new Result.Refused<>(refused.refusal());
             case Result.Ok<AppDefinition> ok -> changes(turn).want(ok.value()).apply(force);
         };
@@ -59,7 +59,7 @@ public final class Commands {
 
     /** Returns the definition that {@link #update} would store, or its rejection. Changes nothing. */
     public Result<AppDefinition> preview(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        var read = readUpdate(id, body, partial);
+        var read = readUpdate(view(turn), id, body, partial);
         if (!(read instanceof Result.Ok<AppDefinition> ok)) {
             return read;
         }
@@ -69,10 +69,10 @@ public final class Commands {
                 .orElseGet(() -> new Result.Ok<>(change.definition(id)));
     }
 
-    private Result<AppDefinition> readUpdate(AppId id, JsonNode body, boolean partial) {
-        var current = state.app(id);
+    private Result<AppDefinition> readUpdate(TenantView view, AppId id, JsonNode body, boolean partial) {
+        var current = view.app(id);
         if (current.isPresent() && body.size() <= 2 && body.hasNonNull("version") && onlyVersion(body)) {
-            return storedVersion(current.get(), body.get("version").asText());
+            return storedVersion(view, current.get(), body.get("version").asText());
         }
         return partial && current.isPresent()
                 ? AppReader.merge(current.get().definition(), body)
@@ -98,7 +98,7 @@ public final class Commands {
         var changes = changes(turn);
         for (int i = 0; i < body.size(); i++) {
             var id = AppId.parse(body.get(i).path("id").asText());
-            var current = id.flatMap(state::app);
+            var current = id.flatMap(view(turn)::app);
             if (!create && id.isPresent() && current.isEmpty()) {
                 return new Result.Refused<>(Refusal.noApp(id.get()));
             }
@@ -116,14 +116,14 @@ public final class Commands {
     }
 
     public Result<Change> delete(Turn turn, AppId id, boolean force) {
-        if (state.app(id).isEmpty() && !state.quarantined(id)) {
+        if (!view(turn).ownsId(id) || (state.app(id).isEmpty() && !state.quarantined(id))) {
             return new Result.Refused<>(Refusal.noApp(id));
         }
         return changes(turn).remove(id).apply(force);
     }
 
     public Result<Change> restart(Turn turn, AppId id, boolean force) {
-        var app = state.app(id);
+        var app = view(turn).app(id);
         if (app.isEmpty()) {
             return new Result.Refused<>(Refusal.noApp(id));
         }
@@ -131,15 +131,15 @@ public final class Commands {
     }
 
     /** Ends the record of a deployment; its apps go on to what they are wanted to be. */
-    public Result<Deployment> cancel(String id) {
-        var deployment = state.deployment(id);
+    public Result<Deployment> cancel(Turn turn, String id) {
+        var deployment = view(turn).deployment(id);
         deployment.ifPresent(state::remove);
         return deployment.<Result<Deployment>>map(Result.Ok::new).orElseGet(() -> noDeployment(id));
     }
 
     /** Takes the apps of a deployment back to what they were before it. */
     public Result<Change> revert(Turn turn, String id) {
-        var deployment = state.deployment(id);
+        var deployment = view(turn).deployment(id);
         if (deployment.isEmpty()) {
             return noDeployment(id);
         }
@@ -148,7 +148,7 @@ public final class Commands {
             var before = state.versions(step.appId()).reversed().stream()
                     .skip(1)
                     .findFirst()
-                    .flatMap(version -> state.version(step.appId(), version));
+                    .flatMap(version -> view(turn).version(step.appId(), version));
             if (step.action() == Action.StartApplication) {
                 changes.remove(step.appId());
             } else if (before.isEmpty()) {
@@ -202,12 +202,16 @@ public final class Commands {
         return body.size() == 1 || body.has("id");
     }
 
-    private Result<AppDefinition> storedVersion(App current, String version) {
+    private Result<AppDefinition> storedVersion(TenantView view, App current, String version) {
         return Timestamps.parse(version)
-                .flatMap(at -> state.version(current.id(), at))
+                .flatMap(at -> view.version(current.id(), at))
                 .<Result<AppDefinition>>map(app -> new Result.Ok<>(app.definition()))
                 .orElseGet(() -> refuse(
                         Kind.NOT_FOUND, "App '%s' does not exist in version '%s'".formatted(current.id(), version)));
+    }
+
+    private TenantView view(Turn turn) {
+        return new TenantView(state, turn);
     }
 
     private JointChange changes(Turn turn) {

@@ -22,14 +22,15 @@ public final class GroupCommands {
     }
 
     /** Of the group and all below, in order of their ids. */
-    public List<App> apps(GroupPath group) {
-        return state.apps().stream().filter(app -> group.covers(app.id())).toList();
+    public List<App> apps(Turn turn, GroupPath group) {
+        return new TenantView(state, turn)
+                .apps().stream().filter(app -> group.covers(app.id())).toList();
     }
 
     /** Like {@link #update}, but only for a group that is not there. */
     public Result<Change> create(Turn turn, GroupUpdate group, boolean force) {
         var path = group.path();
-        if (path.equals(GroupPath.ROOT) || !apps(path).isEmpty()) {
+        if (path.equals(GroupPath.ROOT) || !apps(turn, path).isEmpty()) {
             return refuse(Kind.DUPLICATE, "Group %s is already created. Use PUT to change this group.".formatted(path));
         }
         if (state.app(new AppId(path.value())).isPresent()) {
@@ -48,7 +49,7 @@ public final class GroupCommands {
     }
 
     public Result<Change> delete(Turn turn, GroupPath group, boolean force) {
-        var apps = apps(group);
+        var apps = apps(turn, group);
         if (apps.isEmpty() && !group.equals(GroupPath.ROOT)) {
             return refuse(Kind.NOT_FOUND, "Group '%s' does not exist".formatted(group));
         }
@@ -60,12 +61,15 @@ public final class GroupCommands {
     private JointChange change(Turn turn, GroupUpdate group) {
         var changes = new JointChange(state, turn);
         if (group.scaleBy().isPresent()) {
-            apps(group.path())
+            apps(turn, group.path())
                     .forEach(app -> changes.want(
                             scaled(app.definition(), group.scaleBy().get())));
             return changes;
         }
-        apps(group.path()).stream().map(App::id).filter(id -> !group.keeps(id)).forEach(changes::remove);
+        apps(turn, group.path()).stream()
+                .map(App::id)
+                .filter(id -> !group.keeps(id))
+                .forEach(changes::remove);
         group.definitions().forEach(changes::want);
         return changes;
     }

@@ -12,6 +12,7 @@ import io.moorage.service.model.Refusal.Kind;
 import io.moorage.service.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.spec.Admission;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +37,7 @@ final class JointChange {
 
     private final ServiceState state;
     private final Turn turn;
+    private final TenantView view;
     private final Map<AppId, App> next = new LinkedHashMap<>();
     private final List<Step> steps = new ArrayList<>();
     private final Set<Role> roles = new TreeSet<>(Role.BY_TREE);
@@ -49,13 +51,15 @@ final class JointChange {
     JointChange(ServiceState state, Turn turn) {
         this.state = state;
         this.turn = turn;
+        view = new TenantView(state, turn);
         roles.addAll(state.roles().roles());
         apps = state.apps().size();
     }
 
     /** Makes an app, or makes it what is given. */
-    JointChange want(AppDefinition given) {
-        var current = state.app(given.id());
+    JointChange want(AppDefinition submitted) {
+        var current = view.app(submitted.id());
+        var given = admit(submitted, current.map(App::definition));
         judge(given, current).ifPresent(this::refuse);
         if (refusal.isPresent()) {
             return this;
@@ -78,6 +82,24 @@ final class JointChange {
             change(current.get(), assigned.get());
         }
         return this;
+    }
+
+    /** Applies the caller's roles and launch policy. Scaling is exempt, so that stored apps stay manageable. */
+    private AppDefinition admit(AppDefinition given, Optional<AppDefinition> stored) {
+        if (view.foreign(given.id())) {
+            refuse(Refusal.of(Kind.DUPLICATE, Admission.taken(given.id().value())));
+        }
+        if (stored.isPresent() && !given.differsBeyondCount(stored.get())) {
+            return given;
+        }
+        given.dependencies().stream()
+                .flatMap(name -> AppId.parse(name).stream())
+                .filter(view::foreign)
+                .forEach(id -> refuse(Refusal.of(
+                        Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
+        var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
+        admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
+        return given.withSpec(admission.spec());
     }
 
     private void change(App current, AppDefinition wanted) {
@@ -120,7 +142,9 @@ final class JointChange {
             return Optional.of(refused.refusal());
         }
         var locking = locking();
-        return locking.isEmpty() || force ? Optional.empty() : Optional.of(locked(locking));
+        return locking.isEmpty() || (force && locking.stream().allMatch(view::ownsAll))
+                ? Optional.empty()
+                : Optional.of(locked(locking));
     }
 
     /** Returns the definition that an app would have after the change. */

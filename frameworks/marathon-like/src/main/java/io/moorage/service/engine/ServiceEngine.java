@@ -50,6 +50,11 @@ public final class ServiceEngine {
         return state;
     }
 
+    /** Returns the state that the caller of the turn's request may see. */
+    public TenantView view(Turn turn) {
+        return new TenantView(state, turn);
+    }
+
     public Commands commands() {
         return commands;
     }

@@ -41,6 +41,8 @@ public final class ServiceState {
     private final AppVersions versions = new AppVersions(writer, quarantine::put);
     private final RoleUse roles = new RoleUse();
     private final Set<AppId> touched = new TreeSet<>();
+    /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
+    private final Map<AppId, Role> deletedRoles = new HashMap<>();
 
     /** The roles of all apps. */
     RoleUse roles() {
@@ -146,6 +148,7 @@ public final class ServiceState {
     }
 
     void removeApp(AppId id) {
+        lastRole(id).ifPresent(role -> deletedRoles.put(id, role));
         Optional.ofNullable(apps.remove(id)).ifPresent(this::release);
         quarantine.remove(StateKey.app(id));
         writer.delete(StateKey.app(id));
@@ -165,6 +168,7 @@ public final class ServiceState {
 
     void remove(Instance instance) {
         instances.remove(instance);
+        releaseRole(instance.appId());
         writer.delete(StateKey.instance(instance.taskId()));
         touched.add(instance.appId());
     }
@@ -177,6 +181,7 @@ public final class ServiceState {
 
     void remove(Deployment deployment) {
         deployments.remove(deployment.id());
+        deployment.steps().forEach(step -> releaseRole(step.appId()));
         writer.delete(StateKey.deployment(deployment.id()));
     }
 
@@ -254,5 +259,22 @@ public final class ServiceState {
             }
         }
         return found;
+    }
+
+    Optional<Role> lastRole(AppId id) {
+        return app(id).map(app -> app.definition().spec().claim().role())
+                .or(() -> Optional.ofNullable(deletedRoles.get(id)));
+    }
+
+    boolean inUse(AppId id) {
+        return apps.containsKey(id)
+                || !instances(id).isEmpty()
+                || !deploymentsOf(id).isEmpty();
+    }
+
+    private void releaseRole(AppId id) {
+        if (deletedRoles.containsKey(id) && !inUse(id)) {
+            deletedRoles.remove(id);
+        }
     }
 }

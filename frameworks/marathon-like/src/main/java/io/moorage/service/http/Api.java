@@ -68,10 +68,10 @@ public final class Api {
             return tasks.handleOne(turn, call, path.subList(0, size - 2), last);
         }
         if (size >= 2 && last.equals("versions")) {
-            return apps.versions(call, path.subList(0, size - 1));
+            return apps.versions(turn, call, path.subList(0, size - 1));
         }
         if (size >= 3 && path.get(size - 2).equals("versions")) {
-            return apps.version(call, path.subList(0, size - 2), last);
+            return apps.version(turn, call, path.subList(0, size - 2), last);
         }
         if (size >= 2 && last.equals("restart")) {
             return apps.restart(turn, call, path.subList(0, size - 1));

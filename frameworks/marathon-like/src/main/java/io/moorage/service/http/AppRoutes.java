@@ -48,7 +48,7 @@ final class AppRoutes {
         }
         var body = JsonText.object();
         var list = body.putArray("apps");
-        for (var app : engine.state().apps()) {
+        for (var app : engine.view(turn).apps()) {
             if (filter instanceof Result.Ok<AppFilter> ok && ok.value().accepts(app.definition())) {
                 list.add(LazyJson.of(() -> new AppJson(engine, turn.now()).info(app, call, false)));
             }
@@ -81,7 +81,7 @@ final class AppRoutes {
             case "GET" -> get(turn, call, id);
             case "PUT" -> withBody(call, body -> update(turn, call, id, body, call.flag("partialUpdate", true)));
             case "PATCH" ->
-                engine.state().app(id).isPresent()
+                engine.view(turn).app(id).isPresent()
                         ? withBody(call, body -> update(turn, call, id, body, true))
                         : MarathonAnswer.refused(Refusal.noApp(id));
             case "DELETE" -> change(engine.commands().delete(turn, id, call.flag("force", true)));
@@ -90,7 +90,7 @@ final class AppRoutes {
     }
 
     private Response get(Turn turn, Call call, AppId id) {
-        return engine.state()
+        return engine.view(turn)
                 .app(id)
                 .map(app -> Answer.json(
                         200, JsonText.object().set("app", new AppJson(engine, turn.now()).info(app, call, true))))
@@ -112,17 +112,17 @@ final class AppRoutes {
         var prefix = "/" + String.join("/", path) + (path.isEmpty() ? "" : "/");
         var body = JsonText.object();
         var list = body.putArray("*");
-        engine.state().apps().stream()
+        engine.view(turn).apps().stream()
                 .filter(app -> app.id().value().startsWith(prefix))
                 .forEach(app -> list.add(new AppJson(engine, turn.now()).info(app, call, false)));
         return Answer.json(200, body);
     }
 
-    Response versions(Call call, List<String> path) {
+    Response versions(Turn turn, Call call, List<String> path) {
         if (!call.method().equals("GET")) {
             return Api.method(call, "GET");
         }
-        return withApp(path, app -> {
+        return withApp(turn, path, app -> {
             var body = JsonText.object();
             var versions = new ArrayList<>(engine.state().versions(app.id()));
             Collections.reverse(versions);
@@ -132,23 +132,24 @@ final class AppRoutes {
         });
     }
 
-    Response version(Call call, List<String> path, String version) {
+    Response version(Turn turn, Call call, List<String> path, String version) {
         if (!call.method().equals("GET")) {
             return Api.method(call, "GET");
         }
         return withApp(
+                turn,
                 path,
                 app -> Timestamps.parse(version)
-                        .flatMap(at -> engine.state().version(app.id(), at))
+                        .flatMap(at -> engine.view(turn).version(app.id(), at))
                         .map(v -> Answer.json(200, AppJson.withVersion(v, AppWriter.write(v.definition()))))
                         .orElseGet(() -> Answer.message(
                                 404, "App '%s' does not exist in version '%s'".formatted(app.id(), version))));
     }
 
-    private Response withApp(List<String> path, Function<App, Response> then) {
+    private Response withApp(Turn turn, List<String> path, Function<App, Response> then) {
         return withId(
                 path,
-                id -> engine.state().app(id).map(then).orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
+                id -> engine.view(turn).app(id).map(then).orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
     }
 
     static Response withId(List<String> path, Function<AppId, Response> then) {

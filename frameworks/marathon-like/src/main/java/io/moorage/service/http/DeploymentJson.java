@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.Deployment;
 import io.moorage.service.engine.Deployment.Step;
-import io.moorage.service.engine.ServiceState;
 import io.moorage.service.model.Timestamps;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
@@ -15,10 +14,10 @@ import java.util.List;
 final class DeploymentJson {
     private DeploymentJson() {}
 
-    static Response list(ServiceState state) {
+    static Response list(List<Deployment> deployments) {
         var wrapper = JsonText.object();
         ArrayNode list = wrapper.putArray("deployments");
-        state.deployments().forEach(deployment -> write(list.addObject(), deployment));
+        deployments.forEach(deployment -> write(list.addObject(), deployment));
         return Answer.json(200, list);
     }
 

@@ -19,7 +19,10 @@ final class DeploymentRoutes {
 
     Response handle(Turn turn, Call call, List<String> path) {
         return switch (path.size()) {
-            case 0 -> call.method().equals("GET") ? DeploymentJson.list(engine.state()) : Api.method(call, "GET");
+            case 0 ->
+                call.method().equals("GET")
+                        ? DeploymentJson.list(engine.view(turn).deployments())
+                        : Api.method(call, "GET");
             case 1 -> call.method().equals("DELETE") ? end(turn, call, path.get(0)) : Api.method(call, "DELETE");
             default -> Api.unknown(call);
         };
@@ -29,7 +32,7 @@ final class DeploymentRoutes {
         if (!call.flag("force", false)) {
             return AppRoutes.together(engine.commands().revert(turn, id));
         }
-        return switch (engine.commands().cancel(id)) {
+        return switch (engine.commands().cancel(turn, id)) {
             case Result.Ok<Deployment> ok -> Answer.empty(202);
             case Result.Refused<Deployment> refused -> MarathonAnswer.refused(refused.refusal());
         };

@@ -55,7 +55,7 @@ final class GroupRoutes {
     }
 
     private Response get(Turn turn, Call call, GroupPath group) {
-        var apps = engine.groups().apps(group);
+        var apps = engine.groups().apps(turn, group);
         return apps.isEmpty() && !group.equals(GroupPath.ROOT)
                 ? MarathonAnswer.refused(noGroup(group.value().substring(1)))
                 : Answer.json(200, write(new AppJson(engine, turn.now()), call, group, apps));

@@ -38,7 +38,7 @@ final class QueueRoutes {
             return Api.method(call, "DELETE");
         }
         return AppRoutes.withId(rest.subList(0, rest.size() - 1), id -> {
-            if (!engine.waiting().containsKey(id)) {
+            if (!engine.waiting().containsKey(id) || !engine.view(turn).ownsId(id)) {
                 return Answer.message(404, "Application %s not found in tasks queue.".formatted(id));
             }
             engine.commands().resetDelay(id);
@@ -50,7 +50,7 @@ final class QueueRoutes {
         var body = JsonText.object();
         var queue = body.putArray("queue");
         engine.waiting()
-                .forEach((id, count) -> engine.state()
+                .forEach((id, count) -> engine.view(turn)
                         .app(id)
                         .ifPresent(app -> writeItem(
                                 queue.addObject(), app, count, turn.now(), AppJson.embeds(call, "lastUnusedOffers"))));

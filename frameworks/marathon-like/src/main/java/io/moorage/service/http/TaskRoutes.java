@@ -31,7 +31,7 @@ final class TaskRoutes {
 
     Response handleAll(Turn turn, Call call, List<String> rest) {
         if (rest.isEmpty()) {
-            return call.method().equals("GET") ? list(call) : Api.method(call, "GET");
+            return call.method().equals("GET") ? list(turn, call) : Api.method(call, "GET");
         }
         if (rest.equals(List.of("delete"))) {
             return call.method().equals("POST")
@@ -41,11 +41,11 @@ final class TaskRoutes {
         return Api.unknown(call);
     }
 
-    private Response list(Call call) {
+    private Response list(Turn turn, Call call) {
         var states = new ArrayList<>(call.parameters("status"));
         states.addAll(call.parameters("status[]"));
         var wanted = Set.copyOf(states);
-        return tasks(engine.state().instances().stream()
+        return tasks(engine.view(turn).instances().stream()
                 .filter(i -> wanted.isEmpty() || wanted.contains(status(i)))
                 .toList());
     }
@@ -60,7 +60,7 @@ final class TaskRoutes {
 
     Response handleApp(Turn turn, Call call, List<String> path) {
         return AppRoutes.withId(path, id -> {
-            if (engine.state().app(id).isEmpty()) {
+            if (engine.view(turn).app(id).isEmpty()) {
                 return MarathonAnswer.refused(Refusal.noApp(id));
             }
             var instances = engine.state().instances(id);
@@ -84,7 +84,7 @@ final class TaskRoutes {
             if (!call.method().equals("DELETE")) {
                 return Api.method(call, "DELETE");
             }
-            if (engine.state().app(id).isEmpty()) {
+            if (engine.view(turn).app(id).isEmpty()) {
                 return MarathonAnswer.refused(Refusal.noApp(id));
             }
             var instance = find(taskId).filter(i -> i.appId().equals(id));
@@ -110,7 +110,9 @@ final class TaskRoutes {
                 return Answer.message(
                         400, "Invalid task ID '%.255s'; use the IDs listed by /v2/tasks".formatted(id.asText()));
             }
-            find(id.textValue()).filter(i -> !chosen.contains(i)).ifPresent(chosen::add);
+            find(id.textValue())
+                    .filter(i -> engine.view(turn).ownsId(i.appId()) && !chosen.contains(i))
+                    .ifPresent(chosen::add);
         }
         return delete(turn, call, chosen, tasksBody(chosen));
     }

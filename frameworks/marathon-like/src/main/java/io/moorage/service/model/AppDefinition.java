@@ -83,4 +83,12 @@ public record AppDefinition(
     public boolean differsBeyondCount(AppDefinition other) {
         return !withInstances(0).equals(other.withInstances(0));
     }
+
+    /** Returns a copy with another specification, whose role it adopts. */
+    public AppDefinition withSpec(TaskSpec changed) {
+        var role = changed.claim().role();
+        var named = role.equals(roles.role()) ? roles : new AppRoles(Optional.of(role), roles.accepted());
+        return new AppDefinition(
+                id, changed, instances, networking, healthChecks, backoff, lifecycle, labels, named, dependencies);
+    }
 }

@@ -19,6 +19,7 @@ public record Refusal(Kind kind, String message, List<Problem> details, List<Str
     /** Each is one HTTP status; the caller is who must act, always. */
     public enum Kind {
         MALFORMED(400),
+        FORBIDDEN(403),
         NOT_FOUND(404),
         DUPLICATE(409),
         LOCKED(409),

@@ -13,11 +13,13 @@ import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation.Isolation;
+import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -71,6 +73,12 @@ final class ContainerCreation {
                         () -> connect(container, host, create));
         var parameters =
                 DockerParameters.apply(IsolatorOptions.apply(isolation, info.parameters(), host), create, host);
+        if (RoleUser.id(Objects.requireNonNullElse(create.getUser(), "")).isPresent()) {
+            // The tenant chooses the image, so a setuid program in it must not make the task root.
+            var options = new ArrayList<String>(Objects.requireNonNullElse(host.getSecurityOpts(), List.of()));
+            options.add("no-new-privileges");
+            host.withSecurityOpts(options);
+        }
         var labels = new TreeMap<>(parameters.labels());
         labels.putAll(ContainerLabels.of(config.owner(), container));
         create.withName(ContainerLabels.name(config.owner(), container.containerId()))

@@ -21,10 +21,12 @@ final class SandboxAccess {
     static void grant(ContainerConfig container, int uid) throws IOException {
         var sandbox = Path.of(container.sandbox());
         var owner = Files.getAttribute(sandbox, UID);
-        if (owner.equals(0)) {
-            for (var volume : container.volumes()) {
-                Files.setAttribute(Path.of(volume.hostPath()), UID, uid);
-            }
+        if (owner.equals(uid)
+                && uid != 0
+                && Files.getAttribute(Path.of("/proc/self"), UID).equals(0)) {
+            grantVolumes(container, uid); // The user has fetched its own files.
+        } else if (owner.equals(0)) {
+            grantVolumes(container, uid);
             for (var path : contents(sandbox)) {
                 Files.setAttribute(path, UID, uid, LinkOption.NOFOLLOW_LINKS);
             }
@@ -61,5 +63,11 @@ final class SandboxAccess {
             throw new IOException(e.getMessage(), e);
         }
         return found.reversed();
+    }
+
+    private static void grantVolumes(ContainerConfig container, int uid) throws IOException {
+        for (var volume : container.volumes()) {
+            Files.setAttribute(Path.of(volume.hostPath()), UID, uid);
+        }
     }
 }

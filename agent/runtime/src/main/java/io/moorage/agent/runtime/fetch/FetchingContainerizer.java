@@ -101,7 +101,7 @@ public final class FetchingContainerizer implements Containerizer {
             places.acquire();
             try {
                 var sandbox = Path.of(config.sandbox());
-                var user = users.of(config.task());
+                var user = users.fetching(config.task());
                 Sandbox.create(sandbox, user);
                 fetcher.fetch(sandbox, config.task().command().uris(), user);
             } finally {

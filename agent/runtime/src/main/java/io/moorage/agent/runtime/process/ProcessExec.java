@@ -75,7 +75,9 @@ final class ProcessExec implements ExecProcess {
         prefix.addAll(privileges.limitPrefix(agent));
         prefix.addAll(namespaces.enter(task.directory(), agent.root()));
         var options = new ArrayList<>(privileges.setprivOptions(agent));
-        user.ifPresent(who -> options.addAll(List.of("--reuid=" + who.uid(), "--regid=" + who.gid(), "--init-groups")));
+        user.ifPresent(who -> who.setprivOptions().stream()
+                .filter(option -> !options.contains(option))
+                .forEach(options::add));
         if (!options.isEmpty()) {
             prefix.add("setpriv");
             prefix.addAll(options);

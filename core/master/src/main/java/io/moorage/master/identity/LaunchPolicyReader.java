@@ -1,0 +1,99 @@
+package io.moorage.master.identity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the launch policy. Rejects misspelled keys, which would silently disable a rule. */
+public final class LaunchPolicyReader {
+    private static final Set<String> PATH_RULES = Set.of("host_paths", "read_only_host_paths", "file_uris");
+
+    private final SourceMap source = new SourceMap();
+
+    private LaunchPolicyReader() {}
+
+    public static LaunchPolicy read(String json) {
+        var reader = new LaunchPolicyReader();
+        if (UserJson.parseOne(json, reader.source) instanceof ObjectNode file) {
+            return reader.policy(file);
+        }
+        throw new InvalidTextException(1, "the launch policy must be a JSON object");
+    }
+
+    private LaunchPolicy policy(JsonNode file) {
+        requireKnown(file, Stream.of("roles", "default", "enforce_stored"));
+        var entries = field(file, "roles", JsonNode::isObject, "an object");
+        var roles = new HashMap<Role, LaunchRules>();
+        entries.fieldNames().forEachRemaining(name -> roles.put(new Role(name), rules(entries, name)));
+        return new LaunchPolicy(
+                roles,
+                file.has("default") ? Optional.of(rules(file, "default")) : Optional.empty(),
+                flag(file, "enforce_stored", false));
+    }
+
+    private LaunchRules rules(JsonNode parent, String name) {
+        var entry = field(parent, name, JsonNode::isObject, "an object");
+        requireKnown(
+                entry,
+                Stream.concat(Stream.of("default_user", "privileged", "exec"), LaunchRules.LISTS.keySet().stream()));
+        var user = field(
+                entry,
+                "default_user",
+                node -> node.isTextual() && node.asText().matches("\\w[\\w.:@$-]{0,63}"),
+                "a user name");
+        var lists = LaunchRules.LISTS.keySet().stream()
+                .filter(entry::has)
+                .collect(Collectors.toMap(rule -> rule, rule -> values(entry, rule)));
+        return new LaunchRules(
+                Optional.ofNullable(user.textValue()),
+                flag(entry, "privileged", false),
+                flag(entry, "exec", true),
+                lists);
+    }
+
+    private List<String> values(JsonNode entry, String rule) {
+        boolean paths = PATH_RULES.contains(rule);
+        Predicate<JsonNode> valid = value -> value.isTextual() && value.asText().matches(paths ? "[*]|/.*" : ".+");
+        return field(
+                        entry,
+                        rule,
+                        node -> node.isArray() && node.valueStream().allMatch(valid),
+                        paths ? "a list of absolute paths" : "a list of names")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    private boolean flag(JsonNode parent, String key, boolean absent) {
+        return field(parent, key, JsonNode::isBoolean, "true or false").asBoolean(absent);
+    }
+
+    private JsonNode field(JsonNode parent, String key, Predicate<JsonNode> valid, String expected) {
+        if (parent.has(key) && !valid.test(parent.get(key))) {
+            throw new InvalidTextException(source.line(parent, key), "'%s' must be %s".formatted(key, expected));
+        }
+        return parent.path(key);
+    }
+
+    private void requireKnown(JsonNode object, Stream<String> keys) {
+        var known = keys.sorted().toList();
+        object.fieldNames().forEachRemaining(key -> {
+            if (!known.contains(key)) {
+                throw new InvalidTextException(
+                        source.line(object, key), "unknown key '%s'; expected one of %s".formatted(key, known));
+            }
+        });
+    }
+}

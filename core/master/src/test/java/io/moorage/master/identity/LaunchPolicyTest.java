@@ -1,0 +1,154 @@
+package io.moorage.master.identity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.FetchUri;
+import io.moorage.api.NamedNetwork;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.Value;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.RoleUser;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class LaunchPolicyTest {
+    private static final Role RED = new Role("red");
+    private static final CommandInfo TRUE = CommandInfo.shell("true", Map.of());
+    private static final TaskInfo PLAIN =
+            TaskInfo.process(new TaskId("t"), "", new AgentId("a"), Resources.of(1, 1, 0), TRUE);
+
+    private static Requester tenant(String rules) {
+        return Requester.of(
+                List.of(RED),
+                LaunchPolicyReader.read("{\"roles\":{\"red\":{%s}}}".formatted(rules.replace('\'', '"'))));
+    }
+
+    private static String check(String rules, TaskInfo task) {
+        var caller = tenant(rules);
+        return caller.violation(RED, caller.withDefaultUser(RED, task)).orElse("");
+    }
+
+    private static TaskInfo running(CommandInfo command) {
+        return PLAIN.toBuilder().command(command).build();
+    }
+
+    private static TaskInfo fetching(String uri) {
+        return running(TRUE.fetching(List.of(FetchUri.of(uri))));
+    }
+
+    private static TaskInfo inside(ContainerInfo container) {
+        return PLAIN.toBuilder().container(Optional.of(container)).build();
+    }
+
+    private static TaskInfo mounting(String path, boolean readOnly) {
+        return inside(
+                ContainerInfo.process(List.of(new ContainerInfo.Volume(path, "data", readOnly)), List.of(), List.of()));
+    }
+
+    private static TaskInfo docker(String key, String value, boolean privileged) {
+        return inside(new ContainerInfo(
+                "image",
+                ContainerInfo.Network.HOST,
+                List.of(),
+                List.of(),
+                List.of(new ContainerInfo.Parameter(key, value)),
+                false,
+                privileged));
+    }
+
+    private static void assertNeeds(String rule, String grant, TaskInfo task) {
+        assertThat(check("", task)).contains("rule '%s'".formatted(rule));
+        assertThat(check("'%s':%s".formatted(rule, grant), task)).isEmpty();
+    }
+
+    @Test
+    void shouldRejectEachPrivilegeUntilItIsGranted() {
+        var root = TRUE.as(Optional.of("root"));
+        assertNeeds("users", "['root']", running(root));
+        assertNeeds(
+                "users",
+                "['root']",
+                PLAIN.toBuilder()
+                        .executor(Optional.of(ExecutorInfo.process(new ExecutorId("e"), Resources.NONE, root)))
+                        .build());
+        for (var user : List.of("root", "0", "00:5", "+0", ":5")) {
+            assertNeeds("users", "['root']", docker("user", user, false));
+        }
+        assertNeeds("privileged", "true", docker("init", "true", true));
+        assertNeeds("docker_parameters", "['ulimit']", docker("ulimit", "nofile=9", false));
+        assertNeeds("host_paths", "['/srv']", mounting("/srv", false));
+        assertNeeds("file_uris", "['/srv']", fetching("file:///srv/a.tgz"));
+        assertNeeds(
+                "networks",
+                "['*']",
+                inside(ContainerInfo.process(List.of(), List.of(NamedNetwork.of("net")), List.of())));
+    }
+
+    @Test
+    void shouldLimitDevicesOnlyIfTheyAreListed() {
+        var task = PLAIN.with(PLAIN.resources().with("gpus", Value.Scalar.of(1)));
+        assertThat(check("", task)).isEmpty();
+        assertThat(check("'devices':[]", task)).contains("rule 'devices'", "gpus");
+    }
+
+    @Test
+    void shouldNotStretchAGrantToOtherPaths() {
+        assertThat(check("'read_only_host_paths':['/srv']", mounting("/srv", true)))
+                .isEmpty();
+        assertThat(check("'read_only_host_paths':['/srv']", mounting("/srv", false)))
+                .contains("host_paths");
+        assertThat(check("'host_paths':['/srv']", mounting("/srv/link", true))).contains("host_paths");
+        for (var uri : List.of("/srv/../x", "file:///srv/%2e%2e/x", "/srv2/x", " FILE:/x")) {
+            assertThat(check("'file_uris':['/srv']", fetching(uri))).as(uri).contains("file_uris");
+        }
+    }
+
+    @Test
+    void shouldNotDeriveAUserFromARoleThatTheTenantChose() {
+        var child = new Role("red/any");
+        assertThat(tenant("").defaultUser(child)).contains("2070075044:2070075044");
+        assertThat(tenant("").violation(child, running(TRUE.as(Optional.of(RoleUser.of(child))))))
+                .isPresent();
+        assertThat(tenant("'default_user':'web'").defaultUser(child)).contains("web");
+    }
+
+    @Test
+    void shouldCarryRunTasksAndTheRootFlagToPlugins() {
+        var acls = Acls.parse("""
+        {"permissive": false,
+         "run_tasks": [{"principals": {"values": ["ann"]}, "users": {"values": ["web", "root"]}}]}""").submittingRoot(false);
+        var ann = new Requester(Optional.of("ann"), List.of(), LaunchPolicy.NONE, acls.users(Caller.of("ann")));
+        assertThat(ann.violation(RED, running(TRUE.as(Optional.of("web"))))).isEmpty();
+        assertThat(ann.violation(RED, running(TRUE.as(Optional.of("db")))).orElseThrow())
+                .contains("run_tasks");
+        assertThat(ann.violation(RED, PLAIN).orElseThrow()).contains("--no-root-submissions");
+    }
+
+    @Test
+    void shouldRejectEveryMisspelledKeyAndWrongType() {
+        var random = new Random(1);
+        for (var rule : new TreeMap<>(LaunchRules.LISTS).keySet()) {
+            var typo = new StringBuilder(rule).deleteCharAt(random.nextInt(rule.length()));
+            assertThatThrownBy(() -> tenant("'%s':[]".formatted(typo))).hasMessageContaining("unknown key '" + typo);
+            for (var value : List.of("null", "'x'", "[1]", "['']", "{}")) {
+                assertThatThrownBy(() -> tenant("'%s':%s".formatted(rule, value)))
+                        .hasMessageContaining("must be a list");
+            }
+        }
+    }
+}
