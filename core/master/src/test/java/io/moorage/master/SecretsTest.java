@@ -34,12 +34,15 @@ class SecretsTest {
     private static final String ROOT = "/moorage/v1/secrets";
     private static final String BODY = "{\"value\":\"hunter2\"}";
 
+    private static final String HIDE_ROLES = """
+{"view_roles":[{"principals":{"values":["guest"]},"roles":{"type":"NONE"}}]}""";
+
     @TempDir
     private Path data;
 
     @Test
     void shouldConfineTenantsAndNeverRepeatAValue() throws IOException {
-        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+        try (var master = Asker.start(data, Acls.parse(HIDE_ROLES), "ops", "guest")) {
             var ops = Asker.basic(master, "ops");
             var issued = ops.ask(
                     "POST", "/moorage/v1/tokens", "{\"principal\":\"r\",\"ttlSeconds\":600,\"roles\":[\"red\"]}");
@@ -47,6 +50,7 @@ class SecretsTest {
 
             expect(200, ops, "PUT", "/theirs?role=blue", BODY);
             expect(200, red, "PUT", "/db/pw", BODY);
+            expect(403, Asker.basic(master, "guest"), "PUT", "/theirs?role=blue", BODY);
             expect(403, red, "PUT", "/theirs?role=blue", BODY);
             expect(403, red, "DELETE", "/theirs?role=blue", "");
             expect(403, red, "DELETE", "/absent?role=blue", "");

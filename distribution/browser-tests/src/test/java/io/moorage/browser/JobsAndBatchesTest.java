@@ -30,6 +30,16 @@ class JobsAndBatchesTest extends PageTest {
             "\"schedule\":\"R//PT1S\",\"retries\":0,\"concurrent\":true,\"cpus\":0.01,\"mem\":8,\"disk\":1";
 
     @Test
+    void shouldListSecretsByName() throws IOException {
+        up.put("/moorage/v1/secrets/db/pw?role=red", "{\"value\":\"hunter2\"}");
+
+        page.navigate(up.url() + "/#/secrets");
+
+        assertThat(page.getByTestId("secret")).containsText("db/pw");
+        assertThat(page.content()).doesNotContain("hunter2");
+    }
+
+    @Test
     void shouldRunAJobNowAndShowHowThatEnded() throws IOException {
         // given
         page.navigate(up.url() + "/#/jobs");

@@ -147,6 +147,11 @@ final class RunningUp implements AutoCloseable {
         assertThat(answer.ok()).as("POST: %s", answer).isTrue();
     }
 
+    void put(String path, String body) throws IOException {
+        var answer = client.put(path, JSON.readTree(body));
+        assertThat(answer.ok()).as("PUT: %s", answer).isTrue();
+    }
+
     /** What the server answers there; an object without fields if it refuses. */
     JsonNode get(String path) {
         var answer = client.get(path);

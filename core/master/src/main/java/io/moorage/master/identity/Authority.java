@@ -273,9 +273,8 @@ public final class Authority {
             case Command.StopMaintenance c -> allows(caller, Action.STOP_MAINTENANCE, Optional.empty());
             case Command.ConfirmRestore c -> managesBackups(caller);
             case Command.AllowRestoreEdits c -> managesBackups(caller);
-            case Command.SetSecret c ->
-                allows(caller, Action.MANAGE_SECRET, c.secret().id().role());
-            case Command.RemoveSecret c -> allows(caller, Action.MANAGE_SECRET, c.id().role());
+            case Command.SetSecret c -> managesSecrets(caller, c.secret().id().role());
+            case Command.RemoveSecret c -> managesSecrets(caller, c.id().role());
             case Command.IssueToken c ->
                 allows(caller, Action.MANAGE_TOKEN, Optional.of(c.token().principal()));
             case Command.RevokeToken c ->
@@ -309,6 +308,11 @@ public final class Authority {
             case Command.MakeOffers c -> never(command);
             case Command.PlanMade c -> never(command);
         };
+    }
+
+    /** ACLs that predate secrets have no rule for them, but may already hide a role from the caller. */
+    private boolean managesSecrets(Caller caller, Role role) {
+        return allows(caller, Action.VIEW_ROLE, role) && allows(caller, Action.MANAGE_SECRET, role);
     }
 
     private static boolean never(Command command) {

@@ -88,7 +88,8 @@ public final class ServiceEngine {
                 app.definition().roles().claim(),
                 app.definition().spec().sizes(),
                 steering.ledger(app.id()),
-                explain(app, now).sentences());
+                explain(app, now).sentences(),
+                app.definition().spec().secrets().names());
     }
 
     public Explanation explain(App app, Instant now) {

@@ -67,7 +67,7 @@ public final class SecretFiles {
             // A writable volume of a process is a link, which needs no privileges.
             volumes.add(new ContainerInfo.Volume(file.toString(), entry.getKey(), container.hasImage()));
         }
-        if (user.isPresent()) {
+        if (user.isPresent() && !container.hasImage()) {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         }
         return volumes;
