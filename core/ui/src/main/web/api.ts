@@ -249,13 +249,15 @@ export interface FileEntry {
 /** What one task asks for; mem and disk in MiB. */
 export type Wants = Record<string, number>;
 
-function wantsQuery(wants: Wants): string {
+function workQuery({ wants, role }: WaitingWork): string {
   const key = (name: string) => (['cpus', 'mem', 'disk', 'gpus'].includes(name) ? name : `resource.${name}`);
-  return new URLSearchParams(Object.entries(wants).map(([name, amount]) => [key(name), String(amount)])).toString();
+  const amounts = Object.entries(wants).map(([name, amount]) => [key(name), String(amount)]);
+  return new URLSearchParams(role ? [['role', role], ...amounts] : amounts).toString();
 }
 
 /** What waits under one id in one plugin, and which of its deciders said no. */
 export interface WaitingWork {
+  role?: string;
   waiting: number;
   frameworkId?: string;
   wants: Wants;
@@ -359,11 +361,11 @@ export const actions = {
 export const explainActions = {
   work: (plugin: string, id: string) =>
     call<WaitingWork>('GET', `/moorage/v1/explain/work/${plugin}/${id.split('/').filter(Boolean).map(encodeURIComponent).join('/')}`),
-  offers: (frameworkId: string, wants: Wants | undefined) =>
+  offers: (frameworkId: string, work: WaitingWork | undefined) =>
     call<OfferExplanation>(
       'GET',
       `/moorage/v1/explain/frameworks/${encodeURIComponent(frameworkId)}` +
-        (wants ? `?${wantsQuery(wants)}` : ''),
+        (work ? `?${workQuery(work)}` : ''),
     ),
 };
 

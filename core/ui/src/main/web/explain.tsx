@@ -13,7 +13,7 @@ async function ask(plugin: string | undefined, id: string): Promise<Answer> {
   try {
     const work = plugin === undefined ? undefined : await explainActions.work(plugin, id);
     const frameworkId = plugin === undefined ? id : work?.frameworkId;
-    return { work, offers: frameworkId === undefined ? undefined : await explainActions.offers(frameworkId, work?.wants) };
+    return { work, offers: frameworkId === undefined ? undefined : await explainActions.offers(frameworkId, work) };
   } catch (refused) {
     return { problem: refused instanceof Error ? refused.message : String(refused) };
   }

@@ -39,7 +39,7 @@ class TenancyEndToEndTest {
     /** Stores two root workloads in role pink, and then restarts with a policy that they violate. */
     @BeforeAll
     static void start() throws Exception {
-        up = new RealUp("marathon-like", "chronos-like", "batch");
+        up = new RealUp("marathon-like", "chronos-like", "batch", "../plugins/example-scheduler");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate");
         TokenHolder.create(up, "cleanup --save");
@@ -53,9 +53,12 @@ class TenancyEndToEndTest {
                 "--launch-policy",
                 Files.writeString(
                                 up.home().resolve("policy.json"),
-                                "{\"roles\": {\"pink\": {}, \"pink/locked\": {\"exec\": false}}}")
+                                "{\"roles\": {\"pink\": {}, \"pink/locked\": {\"exec\": false, \"users\": [\"root\"]}}}")
                         .toString());
         TokenHolder.create(up, "cleanup --save");
+        assertThat(operator.moor("plugin", "restart", "cron", "--out-of-process")
+                        .exitCode())
+                .isZero();
         pink = tenant("pink");
         blue = tenant("blue");
     }
@@ -141,7 +144,7 @@ class TenancyEndToEndTest {
         /v2/info /v2/leader /v1/scheduler/stats/mean /state-summary /slaves /quota /weights /flags /metrics
         /metrics/snapshot /maintenance/status /files/debug ~agents ~plugins ~tokens ~quota ~weights ~priorities
         ~access ~allocator ~grid ~masters ~maintenance/status ~workloads ~explain/work/service/ ~explain/work/cron/
-        ~explain/roles/blue""";
+        ~explain/roles/blue ~secrets ~restore""";
         for (var path : paths.replace("~", "/moorage/v1/").split("\\s", -1)) {
             assertThat(blue.send("GET " + path))
                     .as(path)
@@ -211,6 +214,10 @@ class TenancyEndToEndTest {
         404 GET ~explain/work/service/blue-app
         404 GET ~explain/work/cron/blue-cron
         404 GET ~explain/work/batch/blue-batch
+        403 GET ~everywhere
+        403 POST ~backup {}
+        403 POST ~plugins/service/restart {}
+        403 PUT ~secrets/x?role=blue {'value':'x'}
         403 GET SANDBOX/files
         403 GET SANDBOX/file?path=stdout
         403 POST SANDBOX/exec {'command':['true']}""".replace("~", "/moorage/v1/")
@@ -248,6 +255,15 @@ class TenancyEndToEndTest {
             }
         }
         assertThat(operator.send(app("x", ",'role':'pink','user':'root'"))).contains("rule 'users'");
+        for (var user : Map.of("pink", RoleUser.of(new Role("pink")), "pink/locked", "root")
+                .entrySet()) {
+            assertThat(pink.send(cron("pink-user", ",'runAsUser':'root','role':'%s'".formatted(user.getKey()))))
+                    .startsWith("204");
+            assertThat(pink.json("/v1/scheduler/job/pink-user")
+                            .path("runAsUser")
+                            .asText())
+                    .isEqualTo(user.getValue());
+        }
         assertThat(pink.send(app("pink-locked", ",'role':'pink/locked'"))).startsWith("201");
         assertThat(pink.send("POST " + running(pink, "pink-locked") + "/exec {'command':['true']}"))
                 .contains("rule 'exec'");

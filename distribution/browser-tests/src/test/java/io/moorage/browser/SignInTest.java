@@ -2,8 +2,12 @@ package io.moorage.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.options.RequestOptions;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,5 +57,39 @@ class SignInTest extends PageTest {
 
         // then
         assertThat(heading("Authentication required")).isVisible();
+    }
+
+    @Test
+    void shouldShowATenantOnlyItsOwnApps() throws IOException {
+        var token = new ObjectMapper()
+                .readTree(post(
+                        "/moorage/v1/tokens", Map.of("principal", "ann", "ttlSeconds", 600, "roles", List.of("pink"))))
+                .path("token")
+                .asText();
+        for (var role : List.of("pink", "blue")) {
+            post("/v2/apps", Map.of("id", role + "-app", "role", role, "cmd", "true", "cpus", 999));
+        }
+        page.navigate(URI.create(up.url()).resolve("/#/services").toString());
+
+        signIn(token);
+
+        assertThat(page.locator("body")).containsText("pink-app");
+        assertThat(page.locator("body")).not().containsText("blue-app");
+        page.getByText("pink-app").first().click();
+        var explanation = page.waitForResponse(
+                response -> response.url().contains("/explain/frameworks/"),
+                () -> button("Explain /pink-app").click());
+        Assertions.assertThat(explanation.status()).isEqualTo(200);
+    }
+
+    private String post(String path, Map<String, Object> body) throws IOException {
+        var response = page.request()
+                .post(
+                        URI.create(up.url()).resolve(path).toString(),
+                        RequestOptions.create()
+                                .setHeader("authorization", "Bearer " + up.token())
+                                .setData(body));
+        Assertions.assertThat(response.ok()).as(response.text()).isTrue();
+        return response.text();
     }
 }

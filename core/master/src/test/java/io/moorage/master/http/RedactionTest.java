@@ -106,6 +106,23 @@ class RedactionTest {
     }
 
     @Test
+    void shouldHideTheTasksThatOccupyAnAgent() {
+        var scene = new Scene();
+        var agent = scene.agent("host");
+        new FakeFramework(scene, "p0").in("ops").subscribe().runs("payroll", agent);
+        var waiting = new FakeFramework(scene, "p1").in("eng").subscribe();
+        var question = new Question(
+                new Question.Subject.OfFramework(waiting.id(), Optional.of(ENG)),
+                Optional.empty(),
+                Resources.of(4, 0, 0));
+        var json = ExplanationJson.of(scene.explain(question).orElseThrow());
+
+        assertThat(json.encode()).contains("payroll");
+        assertThat(Redaction.of(json, scene.state(), new OnlyRole("eng")).encode())
+                .doesNotContain("payroll");
+    }
+
+    @Test
     void shouldHideARoleThatIsAtItsLimit() {
         var scene = new Scene();
         var limit = new Quota(new TreeMap<>(), new TreeMap<>(Map.of(Resources.CPUS, Scalar.of(2))));

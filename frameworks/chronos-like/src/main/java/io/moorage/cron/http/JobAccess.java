@@ -40,6 +40,12 @@ record JobAccess(CronState state, Requester caller) {
             return then.apply(given);
         }
         var admission = Admission.of(caller, given.spec(), stored);
+        // The reader treats Chronos' default "root" as no user. It stays root where the policy allows that.
+        var asRoot = admission.spec().withIdentity(admission.spec().claim().role(), Optional.empty());
+        if (given.labels().runAsUser().equals("root")
+                && Admission.violation(caller, asRoot).isEmpty()) {
+            return then.apply(given.withSpec(asRoot));
+        }
         return admission
                 .rejection()
                 .map(JobAccess::forbidden)
