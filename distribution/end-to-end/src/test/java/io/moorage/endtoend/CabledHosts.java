@@ -68,6 +68,11 @@ final class CabledHosts implements AutoCloseable {
         in(host, "ip", "link", "set", "lo", "up");
     }
 
+    /** The start of each namespace's name, which ends with the host's name. */
+    String namespacePrefix() {
+        return own;
+    }
+
     /** What to put before a command line that is to run on that host. */
     List<String> on(String host) {
         return List.of("ip", "netns", "exec", own + host);
@@ -79,7 +84,7 @@ final class CabledHosts implements AutoCloseable {
         run(all.toArray(String[]::new));
     }
 
-    private static void run(String... command) throws IOException, InterruptedException {
+    static void run(String... command) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var said = new String(process.getInputStream().readAllBytes());
         if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0) {

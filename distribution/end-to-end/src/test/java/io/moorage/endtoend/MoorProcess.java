@@ -34,10 +34,20 @@ final class MoorProcess {
 
     private MoorProcess(List<String> inside, Path home, Path plugins, String name, String... arguments)
             throws IOException {
+        this(home, plugins, name, fromClassPath(inside, arguments));
+    }
+
+    /** Runs a complete command line. */
+    MoorProcess(Path home, Path plugins, String name, List<String> command) throws IOException {
         this.home = home;
         this.plugins = plugins;
+        this.command = command;
         log = home.resolve(name + ".log");
-        command = new ArrayList<>(inside);
+        process = launch();
+    }
+
+    private static List<String> fromClassPath(List<String> inside, String... arguments) {
+        var command = new ArrayList<>(inside);
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -48,7 +58,7 @@ final class MoorProcess {
                 System.getProperty("java.class.path"),
                 "io.moorage.cli.Moor"));
         command.addAll(List.of(arguments));
-        process = launch();
+        return command;
     }
 
     private Process launch() throws IOException {

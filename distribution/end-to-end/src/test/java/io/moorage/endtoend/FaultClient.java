@@ -1,0 +1,84 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Sends each request to one master, without following redirects or repeating writes. */
+final class FaultClient {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** A response, with status 0 if none arrived. */
+    record Response(int status, String body) {
+        boolean ok() {
+            return status / 100 == 2;
+        }
+    }
+
+    private final HttpClient http;
+    private final String token;
+
+    FaultClient(X509Certificate authority, String token) throws IOException, GeneralSecurityException {
+        var store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        store.setCertificateEntry("cluster", authority);
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        http = HttpClient.newBuilder()
+                .sslContext(tls)
+                .version(HttpClient.Version.HTTP_1_1)
+                .build();
+        this.token = token;
+    }
+
+    Optional<JsonNode> get(int master, String path) {
+        return Optional.of(send(master, "GET", path, ""))
+                .filter(Response::ok)
+                .map(response -> Json.read(response.body()));
+    }
+
+    Response send(int master, String method, String path, String body) {
+        var request = HttpRequest.newBuilder(URI.create("https://" + FaultNetwork.address(master) + path))
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .header("Accept", "application/json")
+                .timeout(TIMEOUT)
+                .build();
+        try {
+            var response = http.send(request, HttpResponse.BodyHandlers.ofString());
+            return new Response(response.statusCode(), response.body());
+        } catch (IOException e) {
+            return new Response(0, e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Response(0, e.toString());
+        }
+    }
+
+    /** Repeats a request while its outcome is unknown. A conflict means that an earlier attempt succeeded. */
+    void create(int master, String path, JsonNode definition) {
+        var response = Patience.await(
+                Patience.LONG,
+                "POST " + path,
+                () -> Optional.of(send(master, "POST", path, definition.toString()))
+                        .filter(attempt -> attempt.status() != 0 && attempt.status() <= 500),
+                definition::toString);
+        assertThat(response.status()).as("POST %s: %s", path, response).isIn(200, 201, 204, 409);
+    }
+}

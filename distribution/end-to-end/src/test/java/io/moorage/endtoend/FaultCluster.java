@@ -1,0 +1,154 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Moor;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.trust.Authority;
+import io.moorage.trust.ClusterSecret;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The processes of three masters and an agent with TLS, each on a host of a {@link FaultNetwork}. */
+final class FaultCluster {
+    static final List<String> JAVA = List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:MetaspaceSize=256m",
+            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
+            "--enable-native-access=ALL-UNNAMED");
+    private static final Path LAUNCHER =
+            Path.of("../launcher/target").toAbsolutePath().normalize();
+
+    private final Path home;
+    private final FaultNetwork network;
+    private final Map<Integer, MoorProcess> masters = new HashMap<>();
+    private final Map<Integer, String> flags = new HashMap<>();
+
+    FaultCluster(Path home, FaultNetwork network) {
+        this.home = home;
+        this.network = network;
+    }
+
+    /** Starts every process and returns an administrator's client. */
+    FaultClient start() throws IOException, GeneralSecurityException {
+        var all = FaultNetwork.MASTERS.stream().map(FaultNetwork::address).collect(Collectors.joining(","));
+        moor("cluster init --cluster-secret ~/secret");
+        for (int master : FaultNetwork.MASTERS) {
+            startMaster(master, " --masters " + all);
+        }
+        awaitMoor("token create operator --save --secret ~/secret");
+        launch(
+                FaultNetwork.AGENT,
+                "agent",
+                "-Xshare:auto",
+                "agent join %s --data ~/agent --hostname agent --ip %s --runtime process --resources cpus:64;mem:65536;disk:65536"
+                        .formatted(
+                                moor("cluster token --cluster-secret ~/secret --master " + all),
+                                CabledHosts.address(FaultNetwork.AGENT)));
+        return new FaultClient(
+                Authority.of(ClusterSecret.read(home.resolve("secret"))).certificate(),
+                awaitMoor("token create load --secret ~/secret"));
+    }
+
+    /** Archives the classes that a master has loaded, so that later starts take less CPU time. */
+    void archiveClasses(int master) throws IOException {
+        var loaded = Files.readString(home.resolve("classes" + master));
+        Files.writeString(home.resolve("classes"), loaded.substring(0, loaded.lastIndexOf('\n') + 1));
+        var dump = launch(
+                master,
+                "cds",
+                "-Xshare:dump -XX:SharedClassListFile=~/classes -XX:SharedArchiveFile=~/cds.jsa",
+                "version");
+        await("the class archive is written", () -> !dump.alive());
+    }
+
+    void startMaster(int master, String extraFlags) throws IOException {
+        flags.put(master, extraFlags);
+        masters.put(
+                master,
+                launch(
+                        master,
+                        "m" + master,
+                        masters.containsKey(master)
+                                ? "-XX:SharedArchiveFile=~/cds.jsa"
+                                : "-XX:DumpLoadedClassList=~/classes" + master,
+                        "master --cluster-secret ~/secret --data ~/m%d --http %s%s"
+                                .formatted(master, FaultNetwork.address(master), extraFlags)));
+    }
+
+    void restart(int master) throws IOException {
+        startMaster(master, flags.get(master));
+    }
+
+    MoorProcess master(int master) {
+        return masters.get(master);
+    }
+
+    /** Moves the data directory away, so that it can be examined after a failure. */
+    void wipe(int master) throws IOException {
+        Files.move(
+                home.resolve("m" + master),
+                Files.createTempDirectory(home, "wiped").resolve("m" + master));
+    }
+
+    private MoorProcess launch(int host, String name, String jvmFlags, String arguments) throws IOException {
+        var command = Stream.of(
+                        network.on(host),
+                        JAVA,
+                        words(jvmFlags),
+                        List.of("-jar", LAUNCHER.resolve("moor.jar").toString()),
+                        words(arguments))
+                .flatMap(List::stream)
+                .toList();
+        return new MoorProcess(home, LAUNCHER.resolve("plugins"), name, command);
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        Patience.await(
+                Patience.LONG, what, () -> condition.getAsBoolean() ? Optional.of(what) : Optional.empty(), () -> "");
+    }
+
+    String awaitMoor(String command) {
+        return Patience.await(Patience.LONG, command, () -> Optional.of(moor(command)), () -> moor(command));
+    }
+
+    /** Runs a command against master 0 and returns its output. */
+    String moor(String command) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        var surroundings = new Surroundings(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                Map.of("MOOR_MASTER", "https://" + FaultNetwork.address(0)),
+                home,
+                InstantSource.system(),
+                List.of());
+        int code = Moor.run(surroundings, words(command).toArray(String[]::new));
+        assertThat(code)
+                .as("moor %s: %s", command, err.toString(StandardCharsets.UTF_8))
+                .isZero();
+        return out.toString(StandardCharsets.UTF_8).strip();
+    }
+
+    private List<String> words(String line) {
+        return Stream.of(line.split(" ", -1))
+                .map(word -> word.replace("~/", home + "/"))
+                .toList();
+    }
+}

@@ -1,0 +1,233 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import io.moorage.endtoend.HistoryEvent.Restore;
+import io.moorage.endtoend.HistoryEvent.Write;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Injects the faults of {@link MasterFaultsTest}. It is a process of its own, so that it can run in the router's namespace. */
+final class FaultDriver {
+    enum Fault {
+        KILL,
+        PAUSE,
+        PARTITION,
+        DROP_OUTGOING,
+        DROP_INCOMING,
+        PARTITION_STANDBY,
+        WIPE,
+        KILL_ALL,
+        RESTORE
+    }
+
+    private final Path home;
+    private final History history = new History();
+    private final FaultNetwork network;
+    private final FaultCluster cluster;
+    private final FaultClient client;
+    private final ClientLoad load;
+    private final RecordedTasks tasks;
+
+    private FaultDriver(Path home, String namespacePrefix) throws Exception {
+        this.home = home;
+        network = new FaultNetwork(namespacePrefix);
+        cluster = new FaultCluster(home, network);
+        client = cluster.start();
+        load = new ClientLoad(client, history);
+        tasks = new RecordedTasks(home, client, history);
+    }
+
+    /** Takes a directory, the prefix of the namespaces, and the faults in order. */
+    public static void main(String[] arguments) throws Exception {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            System.exit(1);
+        });
+        new FaultDriver(Path.of(arguments[0]), arguments[1])
+                .run(Stream.of(arguments).skip(2).map(Fault::valueOf).toList());
+        System.exit(0);
+    }
+
+    private void run(List<Fault> faults) throws Exception {
+        int first = awaitService(FaultNetwork.MASTERS);
+        tasks.scheduleCron(first);
+        cluster.archiveClasses(first);
+        load.start();
+        try {
+            awaitRecovery();
+            for (var fault : faults) {
+                var start = Instant.now();
+                inject(fault, leader(FaultNetwork.MASTERS));
+                awaitRecovery();
+                tasks.awaitRuns(start);
+            }
+            load.stop();
+            FaultCluster.await(
+                    "the final read succeeds",
+                    () -> FaultNetwork.MASTERS.stream().allMatch(load::read));
+        } finally {
+            tasks.finish();
+            Files.write(
+                    home.resolve("history"),
+                    history.events().stream().map(Object::toString).toList());
+        }
+        var events = history.events();
+        log("Checking "
+                + events.stream()
+                        .collect(Collectors.groupingBy(
+                                event -> event instanceof Write write
+                                        ? write.outcome().name()
+                                        : event.getClass().getSimpleName(),
+                                Collectors.counting())));
+        assertThat(HistoryChecker.check(events)).isEmpty();
+    }
+
+    private void inject(Fault fault, int leader) throws Exception {
+        log(fault + " while master " + leader + " leads");
+        var standbys = FaultNetwork.others(leader);
+        // A restore is documented to repeat the batch tasks that started after the backup.
+        if (fault != Fault.RESTORE) {
+            tasks.submitBatch(leader);
+        }
+        load.write(leader);
+        switch (fault) {
+            case KILL -> {
+                cluster.master(leader).killHard();
+                awaitService(standbys);
+                cluster.restart(leader);
+            }
+            case PAUSE -> {
+                cluster.master(leader).signal("STOP");
+                awaitService(standbys);
+                cluster.master(leader).signal("CONT");
+                load.read(leader);
+            }
+            case PARTITION, PARTITION_STANDBY -> {
+                int isolated = fault == Fault.PARTITION ? leader : standbys.getFirst();
+                network.isolate(isolated);
+                serveAndHeal(isolated);
+            }
+            case DROP_OUTGOING -> {
+                network.drop(List.of(leader), standbys);
+                serveAndHeal(leader);
+            }
+            case DROP_INCOMING -> {
+                network.drop(standbys, List.of(leader));
+                serveAndHeal(leader);
+            }
+            case WIPE -> {
+                cluster.master(leader).killHard();
+                cluster.wipe(leader);
+                cluster.startMaster(leader, " --join " + FaultNetwork.address(standbys.getFirst()));
+                awaitService(standbys);
+            }
+            case KILL_ALL -> {
+                killAll();
+                for (int master : FaultNetwork.MASTERS) {
+                    cluster.restart(master);
+                }
+                awaitService(FaultNetwork.MASTERS);
+            }
+            case RESTORE -> loseDisksAndRestore();
+        }
+    }
+
+    private void serveAndHeal(int isolated) throws Exception {
+        awaitService(FaultNetwork.others(isolated));
+        assertThat(client.send(isolated, "GET", "/moorage/v1/state", "").status())
+                .as("a read of the isolated master")
+                .isEqualTo(503);
+        network.heal();
+    }
+
+    private void killAll() throws InterruptedException {
+        for (int master : FaultNetwork.MASTERS) {
+            cluster.master(master).killHard();
+        }
+    }
+
+    private void loseDisksAndRestore() throws Exception {
+        long backupStart = history.now();
+        cluster.awaitMoor("backup ~/backup");
+        tasks.awaitRuns(Instant.now());
+        killAll();
+        for (int master : FaultNetwork.MASTERS) {
+            cluster.wipe(master);
+        }
+        cluster.moor("restore ~/backup --data ~/m0");
+        history.add(new Restore(backupStart, history.now()));
+        cluster.startMaster(0, "");
+        FaultCluster.await(
+                "the agent rejoins",
+                () -> restoreReport().path("connectedAgents").asInt() == 1);
+        cluster.moor("restore --confirm " + restoreReport().path("code").asText());
+        for (int master : FaultNetwork.others(0)) {
+            cluster.startMaster(master, " --join " + FaultNetwork.address(0));
+        }
+        for (int master : FaultNetwork.others(0)) {
+            cluster.awaitMoor("masters add " + FaultNetwork.address(master));
+        }
+        awaitService(FaultNetwork.MASTERS);
+        tasks.awaitRuns(Instant.now());
+    }
+
+    private JsonNode restoreReport() {
+        return Json.read(cluster.moor("restore --status -o json"));
+    }
+
+    /** Waits until one of the masters leads, acknowledges a write and launches a task, and returns that master. */
+    private int awaitService(List<Integer> masters) {
+        int leader = leader(masters);
+        FaultCluster.await("a write is acknowledged", () -> load.write(leader));
+        tasks.runApp(leader);
+        log("  master " + leader + " launched a task");
+        return leader;
+    }
+
+    private void awaitRecovery() {
+        for (int master : FaultNetwork.MASTERS) {
+            FaultCluster.await("master " + master + " serves", () -> load.read(master) && load.write(master));
+        }
+        FaultCluster.await(
+                "every master has the whole log",
+                () -> client.get(0, "/moorage/v1/masters")
+                        .filter(json -> json.findValuesAsText("lag").equals(List.of("0", "0", "0")))
+                        .isPresent());
+        for (var path : ClientLoad.TASK_PATHS) {
+            FaultCluster.await(path + " is served", () -> load.readTasks(leader(FaultNetwork.MASTERS), path));
+        }
+        log("  all masters serve");
+        FaultCluster.await(
+                "both standbys have a current copy",
+                () -> FaultNetwork.others(leader(FaultNetwork.MASTERS)).stream()
+                        .allMatch(master -> client.send(master, "GET", "/metrics", "")
+                                .body()
+                                .contains("\nmoorage_standby_current 1")));
+    }
+
+    private int leader(List<Integer> masters) {
+        return Patience.await(
+                Patience.LONG,
+                "a master leads",
+                () -> masters.stream()
+                        .filter(master -> client.get(master, "/moorage/v1/ready")
+                                .filter(ready -> !ready.has("leader"))
+                                .isPresent())
+                        .findFirst(),
+                masters::toString);
+    }
+
+    private void log(String message) {
+        System.out.printf("%s %7d %s%n", Instant.now(), history.now(), message);
+    }
+}
