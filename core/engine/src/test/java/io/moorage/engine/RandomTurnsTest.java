@@ -2,11 +2,14 @@ package io.moorage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.ClusterId;
+import io.moorage.api.ClusterLineage;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -14,6 +17,8 @@ import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.scene.CborChanges;
 import io.moorage.engine.scene.PreemptionPlay;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
@@ -21,6 +26,8 @@ import io.moorage.engine.scene.StateRules;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.PageAppliers;
+import io.moorage.engine.state.RestoreHold;
+import io.moorage.engine.turn.BackupCommands;
 import io.moorage.engine.turn.Turn;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +57,9 @@ class RandomTurnsTest {
     private static final List<String> CHANGES = Stream.of(LiveChange.class, DurableChange.class)
             .flatMap(family -> Stream.of(family.getPermittedSubclasses()))
             .map(Class::getSimpleName)
-            .filter(name -> !name.equals("NumbersGiven") && !name.startsWith("PluginEntr"))
+            // Only snapshots and backups contain these two, never a turn.
+            .filter(name -> !name.equals("NumbersGiven") && !name.equals("RestoreStarted"))
+            .filter(name -> !name.startsWith("PluginEntr"))
             .toList();
 
     @Test
@@ -61,6 +70,7 @@ class RandomTurnsTest {
         // when
         new Play(SEEDS, reached).preempt();
         new Play(SEEDS, reached).runExecutor();
+        new Play(SEEDS, reached).restore();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
                 SEEDS + SEEDS_WITH_IDENTITY,
@@ -121,6 +131,21 @@ class RandomTurnsTest {
                     scene.live(agent.id()).session(),
                     new ExecutorKey(framework.id(), executor.executorId()),
                     new ExitStatus.Unknown()));
+        }
+
+        void restore() {
+            var original = new ClusterId("11111111-2222-4333-8444-555555555555");
+            scene.replaceRegistry(original, List.of());
+            scene.submit(new Command.InstallPlugin(new PluginId("web"), "1", "sha", Map.of("key", "value")));
+            var backup = BackupCommands.of(scene.state(), scene.now(), new CborChanges())
+                    .toList();
+            var newer = scene.agent("host1");
+            scene.advance(Duration.ofSeconds(1))
+                    .replaceRegistry(ClusterLineage.successor(original, scene.now()), backup);
+            newer.register();
+            scene.submit(new Command.AllowRestoreEdits(new Ticket(1)));
+            scene.submit(new Command.ConfirmRestore(new Ticket(2), RestoreHold.confirmationCode(scene.state())));
+            sameInTheRegistry();
         }
 
         private void sameInTheRegistry() {
