@@ -47,6 +47,7 @@ final class SimHttpScheduler {
     private String streamId = "";
     private boolean welcome;
     private boolean gone;
+    private boolean holdsOffers;
     private Optional<Duration> maxCompletionTime = Optional.empty();
     private String check = "";
     private int wanted;
@@ -107,6 +108,11 @@ final class SimHttpScheduler {
     /** Tasks that it launches from now on may run for so long. */
     void limit(Optional<Duration> max) {
         maxCompletionTime = max;
+    }
+
+    /** Leaves all further offers unanswered. */
+    void holdOffers() {
+        holdsOffers = true;
     }
 
     /** Tries until a master takes it. */
@@ -182,7 +188,11 @@ final class SimHttpScheduler {
                 call("RECONCILE", ",\"reconcile\":{}");
                 reconcileNamed();
             }
-            case "OFFERS" -> member(heard, "offers").messages("offers").forEach(this::offer);
+            case "OFFERS" -> {
+                if (!holdsOffers) {
+                    member(heard, "offers").messages("offers").forEach(this::offer);
+                }
+            }
             case "UPDATE" -> update(member(heard, "update").message("status").orElseThrow());
             case "ERROR" -> {
                 var sentence = member(heard, "error").text("message").orElse("");

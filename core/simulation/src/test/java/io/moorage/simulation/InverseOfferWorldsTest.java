@@ -41,7 +41,7 @@ class InverseOfferWorldsTest {
 
     /** Everybody is asked, answers at random or not at all, and is asked again; then something else is planned. */
     private void plan() {
-        for (int round = 0; round < 6; round++) {
+        for (int round = 0; round < 6 || (round < 60 && said.size() < InverseOfferStatus.values().length); round++) {
             operator.schedule(List.of(cluster.agents().get(round % 3)), Duration.ofHours(1));
             cluster.run(Duration.ofSeconds(60));
             listen();

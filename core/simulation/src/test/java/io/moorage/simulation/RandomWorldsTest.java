@@ -3,6 +3,7 @@ package io.moorage.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.engine.TestTier;
+import io.moorage.wire.Encoding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 class RandomWorldsTest {
     /** Chosen to cover every pair of features and all of {@link Reach#EXPECTED} with few worlds. */
-    private static final List<Long> FIXED_SEEDS = List.of(11L, 37L, 40L, 47L, 52L);
+    private static final List<Long> FIXED_SEEDS = List.of(5L, 11L, 37L, 40L, 47L, 52L);
 
     /** How many seeds, counting from 1, run in addition. */
     private static final int MORE_SEEDS = TestTier.seeds(0, 40);
@@ -48,6 +49,8 @@ class RandomWorldsTest {
                 .as("the fixed seeds preempt during a drain")
                 .containsAnyOf("preemption while an agent is DRAINING", "drain of an agent with a preemption victim");
 
+        reached.addAll(loseAnOfferedAgent());
+
         // when: a change to the engines can move a rare event to another seed
         live(LongStream.rangeClosed(1, MORE_SEEDS), reached);
         for (long seed = MORE_SEEDS + 1L; seed < SEEDS_MAX && !reached.containsAll(Reach.EXPECTED); seed++) {
@@ -60,6 +63,23 @@ class RandomWorldsTest {
 
         // then
         assertThat(reached).containsAll(Reach.EXPECTED);
+    }
+
+    /** In a random world the HTTP framework answers offers at once, so they are almost never rescinded. */
+    private static Set<String> loseAnOfferedAgent() {
+        var cluster = new SimCluster(5, 2).withHttpScheduler(Encoding.PROTOBUF);
+        cluster.http().orElseThrow().holdOffers();
+        cluster.boot();
+        cluster.runUntil(
+                "an offer arrives",
+                Duration.ofMinutes(1),
+                () -> cluster.world().reached().containsKey("wire event OFFERS"));
+        cluster.agents().forEach(SimAgent::kill);
+        cluster.runUntil(
+                "it is rescinded",
+                Duration.ofMinutes(2),
+                () -> cluster.world().reached().containsKey("wire event RESCIND"));
+        return cluster.world().reached().keySet();
     }
 
     private static void live(LongStream seeds, Set<String> reached) {
