@@ -97,6 +97,7 @@ class SharedGridTest {
 
     @Test
     @Tag("full")
+    @Tag("faults")
     void shouldSurviveTheLossOfTheGridAndRejectReadsWhenCutOff(@TempDir Path data) throws Exception {
         try (var masters = new SeveralMasters(data, address -> Map.of(), SharedGridTest::withGrid)) {
             var leader = masters.leader();
@@ -128,6 +129,7 @@ class SharedGridTest {
 
     @Test
     @Tag("full")
+    @Tag("faults")
     void shouldFormOverTlsAndAdmitOnlyMasters(@TempDir Path data) throws Exception {
         var file = data.resolve("cluster.secret");
         var secret = ClusterSecret.create(file);
@@ -166,6 +168,7 @@ class SharedGridTest {
 
     @Test
     @Tag("full")
+    @Tag("faults")
     void shouldCopyTasksAndHistoryToAnAddedMasterAndDropARemovedOne(@TempDir Path data) throws Exception {
         var addresses = SeveralMasters.freePlaces(2);
         var framework = new TaskLauncher("finished", "running");

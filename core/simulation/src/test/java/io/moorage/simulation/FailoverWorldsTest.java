@@ -114,6 +114,7 @@ class FailoverWorldsTest {
 
     @Test
     @Tag("full")
+    @Tag("simulation")
     void shouldKeepAllInvariantsUnderRandomFaults() {
         var reached = new HashSet<String>();
 
