@@ -3,7 +3,6 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.moorage.endtoend.Tutorial.Type;
 import io.moorage.endtoend.Tutorial.WriteFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,7 +70,7 @@ final class AuthorShell implements AutoCloseable {
 
     /** Repeats a read-only command until its output has these texts in this order. */
     void await(String command, String... texts) {
-        var step = new Type(command, List.of(texts));
+        var step = new Tutorial.Type(command, List.of(texts));
         Patience.await(
                 Patience.USUAL,
                 step.toString(),
@@ -98,15 +97,15 @@ final class AuthorShell implements AutoCloseable {
                     Files.createDirectories(path.getParent());
                     Files.writeString(path, file.content());
                 }
-                case Type type
+                case Tutorial.Type type
                 when type.onlyAsks() -> await(type.commands(), type.seen().toArray(String[]::new));
-                case Type type -> typeAndSee(type);
+                case Tutorial.Type type -> typeAndSee(type);
             }
         }
     }
 
     /** Whatever is not seen fails, so that nothing is left to return. */
-    private Optional<Boolean> typeAndSee(Type step) {
+    private Optional<Boolean> typeAndSee(Tutorial.Type step) {
         var run = type(step.commands());
         boolean fails = step.seen().contains("BUILD FAILURE");
         assertThat(run.exitCode() != 0)

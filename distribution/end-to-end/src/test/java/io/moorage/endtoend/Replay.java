@@ -82,8 +82,10 @@ final class Replay implements AutoCloseable {
     /** Waits until the stream that an exchange opened has this many events. */
     void awaitEvents(Exchange opened, int count) {
         var stream = Objects.requireNonNull(streams.get(opened));
-        stream.await(() -> Optional.of(true).filter(done -> stream.events().size() >= count))
-                .orElseThrow();
+        if (stream.await(() -> Optional.of(true).filter(done -> stream.events().size() >= count))
+                .isEmpty()) {
+            throw new AssertionError("Expected %d events, but got %s".formatted(count, stream.events()));
+        }
     }
 
     void run(List<Exchange> exchanges) {
