@@ -44,7 +44,6 @@ final class AgentPages {
         }
         out.text("pid", agent.pid())
                 .time("registered_time", agent.admitted().since())
-                .time("reregistered_time", agent.reregistered())
                 .resources("resources", info.resources())
                 .resources("used_resources", agent.live().used())
                 .resources("offered_resources", agent.offered())
@@ -54,6 +53,9 @@ final class AgentPages {
                 .flag("deactivated", agent.admitted().deactivatedAt().isPresent())
                 .text("version", MasterFacts.MESOS_VERSION)
                 .texts("capabilities", CAPABILITIES);
+        if (agent.reregistered().isPresent()) {
+            out.time("reregistered_time", agent.reregistered());
+        }
         drain(agent.admitted().drain());
     }
 
