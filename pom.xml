@@ -23,6 +23,7 @@
     <module>agent/runtime</module>
     <module>plugins/plugin-testkit</module>
     <module>plugins/example-scheduler</module>
+    <module>plugins/example-crew</module>
     <module>plugins/bin-packing-allocator</module>
     <module>plugins/agent-plugin-parent</module>
     <module>plugins/licenses</module>

@@ -111,6 +111,11 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-example-crew</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-bin-packing-allocator</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -13,6 +13,7 @@ import java.util.TreeMap;
  *
  * @param unavailability the scheduled maintenance of the agent's machine, if any
  * @param missingRuntimes the runtimes that the agent reports as unavailable, such as {@link RuntimeStatus#DOCKER}
+ * @param agentResources all resources of the agent, whether free or not, if the master reports them
  */
 public record Offer(
         OfferId id,
@@ -30,8 +31,12 @@ public record Offer(
         List<String> missingRuntimes,
 
         @Compatible("Empty unless the scheduler launches executors.")
-        List<ExecutorId> executorIds) {
+        List<ExecutorId> executorIds,
+
+        @Compatible("Without it, a scheduler estimates the agent's size from its offers.")
+        Optional<Resources> agentResources) {
     public Offer {
+        agentResources = agentResources == null ? Optional.empty() : agentResources;
         missingRuntimes = missingRuntimes == null ? List.of() : List.copyOf(missingRuntimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         // A master that knows of none leaves these out, and a codec then gives null.
@@ -65,7 +70,8 @@ public record Offer(
                 domain,
                 unavailability,
                 missingRuntimes,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Creates an offer of an agent that has every runtime. */

@@ -89,7 +89,8 @@ class TypedMessagesTest {
                 List.of(),
                 recorded.messages("executor_ids").stream()
                         .map(id -> new ExecutorId(id.text("value").orElseThrow()))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     private static String value(Message message, String field) {

@@ -11,6 +11,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -73,6 +74,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
                         ? List.of()
                         : agent.executorsOf(claimant.frameworkId()).stream()
                                 .map(executor -> executor.info().executorId())
-                                .toList());
+                                .toList(),
+                Optional.of(info.resources()));
     }
 }

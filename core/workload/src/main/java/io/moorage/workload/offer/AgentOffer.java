@@ -9,12 +9,16 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.workload.offer.RoleClaim.Reserved;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +41,7 @@ public final class AgentOffer {
 
     private final List<OfferId> ids = new ArrayList<>();
     private final List<TaskInfo> launches = new ArrayList<>();
+    private final List<Convert> conversions = new ArrayList<>();
     private final Offer first;
     private final int attributeChars;
     private final Optional<Unavailability> leaving;
@@ -59,6 +64,27 @@ public final class AgentOffer {
                 .sum();
     }
 
+    private AgentOffer(AgentOffer original, Resources remaining) {
+        first = original.first;
+        leaving = original.leaving;
+        attributeChars = original.attributeChars;
+        left = remaining;
+    }
+
+    private record AgentRole(AgentId agentId, Role role) {}
+
+    /** Combines offers by agent and role. They keep their order, except that leaving agents come last. */
+    public static List<AgentOffer> combine(List<Offer> given, Instant now) {
+        var byAgent = new LinkedHashMap<AgentRole, AgentOffer>();
+        for (var offer : given) {
+            byAgent.computeIfAbsent(new AgentRole(offer.agentId(), offer.role()), agent -> new AgentOffer(offer, now))
+                    .add(offer);
+        }
+        return byAgent.values().stream()
+                .sorted(Comparator.comparing(offer -> offer.leaving().isPresent()))
+                .toList();
+    }
+
     /**
      * Adds the resources of an offer.
      *
@@ -73,10 +99,12 @@ public final class AgentOffer {
     /**
      * Allocates the task's resources from those remaining, reserved ones first, and records the launch with them.
      *
-     * @param task a task that requests amounts by name only; they must be {@link #free}
+     * @param task a task that requests amounts by name only; they must be {@link #free}. A task with volumes
+     *     names its exact resources instead
      */
     public void launch(TaskInfo task, RoleClaim claim) {
         var found = left.special().isEmpty()
+                        || !task.resources().persistentVolumes().isEmpty()
                 ? task.resources()
                 : claim.usable(left)
                         .find(task.resources())
@@ -90,6 +118,32 @@ public final class AgentOffer {
         left = left.minus(found);
         free.clear();
         launches.add(task.with(found));
+    }
+
+    /** Applies a reservation or volume operation to the remaining resources, and records it. */
+    public void convert(Convert operation) {
+        left = left.apply(operation.change());
+        free.clear();
+        conversions.add(operation);
+    }
+
+    /** Returns the operations with which to accept the offers. */
+    public List<SchedulerCall.Operation> operations() {
+        var operations = new ArrayList<SchedulerCall.Operation>(conversions);
+        if (!launches.isEmpty()) {
+            operations.add(new SchedulerCall.Launch(launches));
+        }
+        return operations;
+    }
+
+    /** Returns all remaining resources, with their reservations and volumes. */
+    public Resources remaining() {
+        return left;
+    }
+
+    /** Returns an offer of the same agent with other resources, for a trial placement. It cannot be accepted. */
+    public AgentOffer withRemaining(Resources resources) {
+        return new AgentOffer(this, resources);
     }
 
     public List<OfferId> ids() {

@@ -1,6 +1,5 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
@@ -10,13 +9,10 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
-import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.workload.Turn;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,8 +56,6 @@ public final class OfferRound<K, G, W> {
 
     private record Pair<G>(G kind, AgentOffer offer) {}
 
-    private record AgentRole(AgentId agentId, Role role) {}
-
     public OfferRound(
             OfferMatcher<W> matcher,
             OfferLedgers<G> ledgers,
@@ -72,21 +66,9 @@ public final class OfferRound<K, G, W> {
         this.ledgers = ledgers;
         this.placement = placement;
         this.turn = turn;
-        offers = byAgent(given, turn.now());
+        offers = AgentOffer.combine(given, turn.now());
         staying =
                 (int) offers.stream().filter(offer -> offer.leaving().isEmpty()).count();
-    }
-
-    /** What each agent offers in each role, in the order of the offers, but agents that are leaving last. */
-    private static List<AgentOffer> byAgent(List<Offer> given, Instant now) {
-        var byAgent = new LinkedHashMap<AgentRole, AgentOffer>();
-        for (var offer : given) {
-            byAgent.computeIfAbsent(new AgentRole(offer.agentId(), offer.role()), agent -> new AgentOffer(offer, now))
-                    .add(offer);
-        }
-        return byAgent.values().stream()
-                .sorted(Comparator.comparing(offer -> offer.leaving().isPresent()))
-                .toList();
     }
 
     /** Returns all offers of this round, including those that are used up. */
@@ -96,6 +78,12 @@ public final class OfferRound<K, G, W> {
 
     /** Launches the tasks that fit, starting with the first of {@code wanted}, and responds to every offer. */
     public void run(List<Launchable<K>> wanted) {
+        place(wanted);
+        answer();
+    }
+
+    /** Places the tasks that fit. Call it once for each priority, highest first, and then call {@link #answer}. */
+    public void place(List<Launchable<K>> wanted) {
         var queue = new ArrayDeque<>(wanted);
         while (!queue.isEmpty() && !full()) {
             var next = queue.removeFirst();
@@ -103,7 +91,6 @@ public final class OfferRound<K, G, W> {
                 queue.addLast(new Launchable<>(next.key(), next.count() - 1));
             }
         }
-        answer();
     }
 
     private boolean full() {
@@ -186,14 +173,15 @@ public final class OfferRound<K, G, W> {
         return full() ? Filters.NONE : waiting.contains(role) ? SOMEBODY_WAITS : NOBODY_WAITS;
     }
 
-    private void answer() {
+    /** Accepts or declines every offer. Call it once. */
+    public void answer() {
         var declined = new LinkedHashMap<Filters, List<OfferId>>();
         for (var offer : offers) {
             var filters = filters(offer.role());
             if (offer.launches().isEmpty()) {
                 declined.computeIfAbsent(filters, same -> new ArrayList<>()).addAll(offer.ids());
             } else {
-                turn.call(new Accept(offer.ids(), List.of(new Launch(offer.launches())), filters));
+                turn.call(new Accept(offer.ids(), offer.operations(), filters));
             }
         }
         declined.forEach((filters, ids) -> turn.call(new Decline(ids, filters)));

@@ -1,6 +1,7 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.ResourceKind;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.function.Consumer;
 @Experimental(since = "0.1")
 public record RoleClaim(Role role, Reserved reserved) {
     public static final RoleClaim DEFAULT = of(Role.DEFAULT);
+
+    /** The label of a reservation that belongs to one instance with volumes. No other task uses such a reservation. */
+    public static final String INSTANCE_LABEL = "moorage.instance";
 
     /** The policy for using reserved resources. */
     public enum Reserved {
@@ -65,17 +69,20 @@ public record RoleClaim(Role role, Reserved reserved) {
      * ports are rarely reserved.
      */
     public Resources usable(Resources some) {
-        var chosen = some.allocatableTo(role)
-                .filter(kind -> kind.disk().isEmpty()
-                        && !kind.revocable()
-                        && switch (reserved) {
-                            case TOO -> true;
-                            case NEVER -> kind.reservations().isEmpty();
-                            case ONLY -> !kind.reservations().isEmpty();
-                        });
+        var chosen = some.filter(kind -> kind.disk().isEmpty() && allows(kind));
         var ports = some.ports();
         return reserved == Reserved.ONLY && ports.count() > 0
                 ? chosen.plus(Resources.of(Map.of(Resources.PORTS, ports)))
                 : chosen;
+    }
+
+    /** Returns whether the claim covers resources with these reservations. */
+    public boolean allows(ResourceKind kind) {
+        return kind.allocatableTo(role)
+                && !kind.revocable()
+                && kind.reservation()
+                        .map(owner ->
+                                reserved != Reserved.NEVER && !owner.labels().containsKey(INSTANCE_LABEL))
+                        .orElse(reserved != Reserved.ONLY);
     }
 }

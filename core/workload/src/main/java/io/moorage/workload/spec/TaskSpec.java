@@ -34,6 +34,22 @@ public record TaskSpec(
         constraints = List.copyOf(constraints);
     }
 
+    /** Describes a shell command that runs as a process on the host's network. */
+    public static TaskSpec ofShell(String line, Sizes sizes, Role role) {
+        return new TaskSpec(
+                TaskCommand.ofShell(line),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NetworkSpec.HOST,
+                sizes,
+                RoleClaim.of(role),
+                List.of(),
+                SecretSpec.NONE);
+    }
+
     /** Returns the Docker image, or empty for a process. */
     public Optional<String> image() {
         return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());

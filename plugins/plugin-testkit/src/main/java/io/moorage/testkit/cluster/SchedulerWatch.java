@@ -14,6 +14,7 @@ import io.moorage.api.scheduler.IoListener;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
+import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
@@ -118,7 +119,10 @@ final class SchedulerWatch implements IoListener {
         if (call instanceof Accept accept) {
             var left = take(accept.offerIds());
             for (var operation : accept.operations()) {
-                if (!operation.tasks().isEmpty()) {
+                if (operation instanceof Convert convert) {
+                    // The master skips an invalid operation.
+                    left = convert.change().problem(left).isEmpty() ? left.apply(convert.change()) : left;
+                } else {
                     for (var task : operation.tasks()) {
                         left = launch(task, left);
                     }

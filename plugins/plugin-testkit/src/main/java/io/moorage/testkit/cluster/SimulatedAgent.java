@@ -1,8 +1,10 @@
 package io.moorage.testkit.cluster;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
 import io.moorage.simulation.SimAgent;
 import java.util.List;
+import java.util.Set;
 
 /** A simulated host and its agent, with methods to inject faults. */
 public final class SimulatedAgent {
@@ -29,6 +31,16 @@ public final class SimulatedAgent {
         return agent.host().running().stream()
                 .map(config -> new RunningTask(this, config.task(), config.containerId()))
                 .toList();
+    }
+
+    /** Returns the directories of the persistent volumes on the host's disk. */
+    public Set<String> volumes() {
+        return agent.host().volumes();
+    }
+
+    /** Returns the dynamic reservations and persistent volumes that the master has stored for this agent. */
+    public Resources reserved() {
+        return cluster.reservedOn(id());
     }
 
     /**

@@ -342,6 +342,10 @@ public final class SimulatedCluster {
                 .id();
     }
 
+    Resources reservedOn(AgentId id) {
+        return cluster.master().image().decided().agent(id).orElseThrow().converted();
+    }
+
     boolean isUnreachable(SimulatedAgent agent) {
         return cluster.master().released().stream()
                 .flatMap(state -> state.decided().agents().values().stream())

@@ -1,0 +1,165 @@
+package io.moorage.workload.gang;
+
+import io.moorage.api.Value.Ranges;
+import io.moorage.workload.Entropy;
+import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.OfferMatcher;
+import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.spec.TaskCandidate;
+import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Trial placement, which changes neither offers nor volumes. The most restricted members go first. They are spread over
+ * the agents if possible, and otherwise packed (first fit decreasing), so an exact fit of mixed sizes can be missed.
+ */
+final class GangPlanner {
+    private static final Comparator<Verdict.No> CLOSEST =
+            Comparator.comparing(Verdict.No::reason).thenComparingDouble(no -> -no.missing());
+
+    private final PersistentVolumes volumes;
+    private final OfferMatcher<Work> matcher;
+
+    private record Work(Member member, TaskCandidate candidate) {}
+
+    GangPlanner(PersistentVolumes volumes) {
+        this.volumes = volumes;
+        var deciders = new ArrayList<>(TaskCandidate.deciders("constraints", Work::candidate));
+        deciders.add(GangPlanner::checkPorts);
+        matcher = new OfferMatcher<>(volumes.deciders(work -> work.member().volumes(), deciders));
+    }
+
+    /** Returns a value that is equal for gangs with the same placement requirements. */
+    static List<?> shape(Gang gang) {
+        return List.of(
+                gang.running(),
+                gang.members().stream()
+                        .map(member -> List.of(
+                                member.name(),
+                                member.ports(),
+                                member.volumes(),
+                                member.spec().sizes(),
+                                member.spec().claim(),
+                                member.spec().constraints(),
+                                member.spec().image().isPresent()))
+                        .toList());
+    }
+
+    GangPlan plan(Gang gang, List<AgentOffer> offers, Entropy entropy) {
+        var spread = attempt(gang, new ArrayList<>(offers), entropy, true);
+        return spread.complete() || spread.placed().isEmpty()
+                ? spread
+                : attempt(gang, new ArrayList<>(offers), entropy, false);
+    }
+
+    private GangPlan attempt(Gang gang, List<AgentOffer> offers, Entropy entropy, boolean spread) {
+        var candidates = new HashMap<String, TaskCandidate>();
+        var placed = new ArrayList<Assignment>();
+        int start = 0;
+        for (int rank : order(gang)) {
+            var member = gang.members().get(rank);
+            var work = new Work(
+                    member, candidates.computeIfAbsent(member.component(), name -> candidate(gang, member, offers)));
+            var rejections = new ArrayList<Verdict.No>();
+            while (rejections.size() < offers.size()
+                    && matcher.match(work, offers.get((start + rejections.size()) % offers.size()))
+                                    .verdict()
+                            instanceof Verdict.No no) {
+                rejections.add(no);
+            }
+            if (rejections.size() == offers.size()) {
+                return new GangPlan(
+                        placed,
+                        Optional.of(member),
+                        rejections.stream().max(CLOSEST).map(Verdict::sentence).orElse("no agent is on offer"));
+            }
+            int at = (start + rejections.size()) % offers.size();
+            var chosen = offers.get(at);
+            var offer = member.volumes()
+                    .map(request -> volumes.preview(request, chosen))
+                    .orElse(chosen);
+            var claim = member.spec().claim();
+            var assignment = new Assignment(
+                    member,
+                    rank,
+                    offer.agentId(),
+                    offer.host(),
+                    offer.ip(),
+                    choosePorts(offer.free(claim).ports(), member, entropy),
+                    work.candidate().place(offer));
+            var taken =
+                    claim.usable(offer.remaining()).find(assignment.resources()).orElseThrow();
+            offers.set(at, offer.withRemaining(offer.remaining().minus(taken)));
+            placed.add(assignment);
+            start = spread ? at + 1 : 0;
+        }
+        return new GangPlan(placed, Optional.empty(), "");
+    }
+
+    private List<Integer> order(Gang gang) {
+        var restricted = Comparator.<Member, Boolean>comparing(member -> member.volumes()
+                        .map(VolumeRequest::key)
+                        .flatMap(volumes::find)
+                        .isPresent())
+                .thenComparing(member -> !member.preferredPorts().isEmpty())
+                .thenComparingInt(member -> member.spec().sizes().others().size())
+                .thenComparing(member ->
+                        member.spec().constraints().stream().anyMatch(constraint -> !constraint.dependsOnPeers()))
+                .thenComparing(member -> member.spec().dependsOnPeers())
+                .thenComparing(member -> member.spec().image().isPresent())
+                .thenComparingDouble(member -> member.spec().sizes().cpus())
+                .thenComparingDouble(member -> member.spec().sizes().mem());
+        return IntStream.range(0, gang.members().size())
+                .boxed()
+                .sorted(Comparator.comparing(gang.members()::get, restricted.reversed()))
+                .toList();
+    }
+
+    private static TaskCandidate candidate(Gang gang, Member member, List<AgentOffer> offers) {
+        var running = gang.running().getOrDefault(member.component(), List.of());
+        int count = (int) gang.members().stream()
+                .filter(other -> other.component().equals(member.component()))
+                .count();
+        return new TaskCandidate(member.spec(), running.size() + count, offers, running.stream());
+    }
+
+    private static Verdict checkPorts(Work work, AgentOffer offer) {
+        long free = offer.free(work.member().spec().claim()).ports().count();
+        return free >= work.member().ports()
+                ? Verdict.YES
+                : new Verdict.No(
+                        Verdict.Reason.PORTS,
+                        "agent '%s' offers %d ports, but the task needs %d"
+                                .formatted(
+                                        offer.agentId().value(),
+                                        free,
+                                        work.member().ports()));
+    }
+
+    /** Starts at a random port, so that a relaunch avoids a port that is still closing or that another program uses. */
+    private static List<Integer> choosePorts(Ranges free, Member member, Entropy entropy) {
+        int count = member.ports();
+        var preferred = member.preferredPorts().stream()
+                .distinct()
+                .filter(port -> free.ranges().stream().anyMatch(range -> range.begin() <= port && port <= range.end()))
+                .toList();
+        if (preferred.size() == count) {
+            return preferred;
+        }
+        var ports = new ArrayList<Integer>();
+        long skip = entropy.below(free.count() - count + 1);
+        for (var range : free.ranges()) {
+            for (long port = range.begin() + skip; port <= range.end() && ports.size() < count; port++) {
+                ports.add((int) port);
+            }
+            skip = Math.max(0, skip - range.count());
+        }
+        return ports;
+    }
+}

@@ -1,0 +1,56 @@
+package io.moorage.workload.gang;
+
+import io.moorage.api.Experimental;
+import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.volume.VolumeRequest;
+import io.moorage.workload.volume.VolumeSpec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One task of a gang.
+ *
+ * @param component the name of a set of members, such as {@code worker}, that share their sizes and constraints;
+ *     constraints such as UNIQUE apply within it
+ * @param index the member's number in its component
+ * @param ports the number of host ports to assign
+ */
+@Experimental(since = "0.2")
+public record Member(
+        String component,
+        int index,
+        TaskSpec spec,
+        int ports,
+        List<Integer> preferredPorts,
+        Optional<VolumeRequest> volumes) {
+    public Member {
+        preferredPorts = List.copyOf(preferredPorts);
+    }
+
+    public Member(String component, int index, TaskSpec spec, int ports) {
+        this(component, index, spec, ports, List.of(), Optional.empty());
+    }
+
+    /** Returns a copy that is bound to volumes, whose key is {@code WORKLOAD/COMPONENT-INDEX}. */
+    public Member withVolumes(String workload, List<VolumeSpec> wanted) {
+        return new Member(
+                component,
+                index,
+                spec,
+                ports,
+                preferredPorts,
+                wanted.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new VolumeRequest(workload + "/" + name(), spec.claim(), wanted)));
+    }
+
+    /** Returns a copy that gets these ports, such as those of its previous task, if all are free on its agent. */
+    public Member withPreferredPorts(List<Integer> preferred) {
+        return new Member(component, index, spec, ports, preferred, volumes);
+    }
+
+    /** Returns {@code COMPONENT-INDEX}. */
+    public String name() {
+        return component + "-" + index;
+    }
+}

@@ -1,0 +1,252 @@
+package io.moorage.workload.supervisor;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Offer;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall.Decline;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.workload.Turn;
+import io.moorage.workload.WakeTimer;
+import io.moorage.workload.gang.Assignment;
+import io.moorage.workload.gang.Gang;
+import io.moorage.workload.gang.GangPlacer;
+import io.moorage.workload.gang.Member;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.launch.Alarms;
+import io.moorage.workload.launch.OfferDemand;
+import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.task.EventDispatcher;
+import io.moorage.workload.task.Reconciliation;
+import io.moorage.workload.task.StatusUpdates;
+import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeBinding;
+import io.moorage.workload.volume.VolumeRequest;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps one task running for each member of each workload. All missing members start together, and if one fails to
+ * start, the others are killed. The first member is the head: when its task terminates, the whole workload restarts. An
+ * unreachable member is replaced unless it has volumes.
+ */
+@Experimental(since = "0.2")
+public final class GangSupervisor {
+    private static final int FAILED_AFTER = 3;
+
+    private final Map<String, List<Member>> wanted = new HashMap<>();
+    private final TreeSet<String> changed = new TreeSet<>();
+    private final Alarms<String> retries = new Alarms<>();
+    private final RoleUse roles = new RoleUse();
+    private final WakeTimer timer = new WakeTimer();
+    private final Function<MemberTask, Map<String, String>> variables;
+    private final MemberTasks tasks;
+    private final PersistentVolumes volumes;
+    private final GangPlacer placer;
+    private final OfferDemand demand;
+    private final Reconciliation<MemberTask> reconciliation;
+    private final EventDispatcher<MemberTask> dispatcher;
+
+    /**
+     * Loads the tasks and volumes. Call {@link #want} for each stored workload next.
+     *
+     * @param variables returns a new task's environment; {@link #tasks} already includes its whole gang
+     */
+    public GangSupervisor(
+            FrameworkInfo framework, StateStore store, Function<MemberTask, Map<String, String>> variables) {
+        this.variables = variables;
+        tasks = new MemberTasks(store, changed::add);
+        volumes = new PersistentVolumes(framework.name(), store, roles);
+        placer = new GangPlacer(this::launch, volumes);
+        demand = new OfferDemand(framework, roles);
+        reconciliation = new Reconciliation<>(tasks.tracker(), tasks);
+        dispatcher = new EventDispatcher<>(
+                reconciliation,
+                new StatusUpdates<>(tasks.tracker(), reconciliation, tasks, tasks::unreadable),
+                new Planner());
+    }
+
+    /** Throws {@link RejectedException} if the members are too many or conflict with existing volumes. */
+    public void validate(List<Member> members) {
+        if (members.isEmpty() || members.size() > Gang.MEMBERS_MAX) {
+            throw new RejectedException(422, "A workload must have 1 to %d members.".formatted(Gang.MEMBERS_MAX));
+        }
+        if (!roles.hasRoom(role(members))) {
+            throw new RejectedException(422, RoleUse.noRoom(role(members)));
+        }
+        for (var member : members) {
+            member.volumes().flatMap(volumes::conflict).ifPresent(message -> {
+                throw new RejectedException(409, message);
+            });
+        }
+    }
+
+    /** Sets a workload's members. Running ones are left alone; surplus ones are stopped and keep their volumes. */
+    public void want(String id, List<Member> members) {
+        var gang = new Gang(id, members);
+        roles.add(gang.role());
+        Optional.ofNullable(wanted.put(id, gang.members())).ifPresent(old -> roles.remove(role(old)));
+        changed.add(id);
+    }
+
+    /** Kills all of a workload's tasks, and starts its members again when all are terminal. */
+    public void restart(Turn turn, String id) {
+        tasks.stopAll(turn, id);
+    }
+
+    /** Stops a workload. Unless they are purged, its volumes remain for a later workload with this ID. */
+    public void remove(Turn turn, String id, boolean purge) {
+        Optional.ofNullable(wanted.remove(id)).ifPresent(old -> roles.remove(role(old)));
+        tasks.stopAll(turn, id);
+        volumes.withPrefix(id + "/").stream().map(VolumeBinding::key).forEach(purge ? volumes::destroy : volumes::keep);
+    }
+
+    public List<MemberTask> tasks(String id, String component) {
+        return tasks.tracker().of(id).stream()
+                .filter(task -> task.component().equals(component))
+                .toList();
+    }
+
+    public int running(String id, String component) {
+        return (int) tasks(id, component).stream()
+                .filter(task -> task.state() == TaskState.TASK_RUNNING)
+                .count();
+    }
+
+    /** Starts a report with the workload's tasks, its last failure and the reason why it is waiting. */
+    public Workload report(String id, Role role) {
+        var report = new Workload(id, role);
+        var live = tasks.tracker().of(id);
+        boolean complete = live.stream()
+                        .filter(task -> task.state() == TaskState.TASK_RUNNING)
+                        .count()
+                >= wanted.getOrDefault(id, List.of()).size();
+        var failure = tasks.failure(id).filter(last -> !complete);
+        Stream.concat(live.stream(), failure.map(MemberTasks.Failure::task).stream())
+                .forEach(task -> report.task(task.component(), task.taskId(), task.agentId(), task.state()));
+        failure.ifPresent(last -> report.message(
+                        "%s terminated: %s".formatted(last.task().name(), last.message()))
+                .state(last.backoff().failures() < FAILED_AFTER ? Workload.State.STARTING : Workload.State.FAILED));
+        placer.explain(id)
+                .ifPresent(work -> report.waiting(work).message(work.sentences().getFirst()));
+        return report;
+    }
+
+    /** Handles any event other than an HTTP request. */
+    public void on(Turn turn, SchedulerEvent event) {
+        placer.on(turn, event);
+        dispatcher.on(turn, event);
+    }
+
+    /** Acts on the turn's changes. Call it at the end of every turn, before {@link StateStore#flush}. */
+    public void settle(Turn turn) {
+        reconciliation.settle(turn);
+        if (!reconciliation.subscribed()) {
+            return;
+        }
+        for (var id = retries.due(turn.now()); id.isPresent(); id = retries.due(turn.now())) {
+            plan(turn, id.get());
+        }
+        while (!changed.isEmpty()) {
+            plan(turn, changed.removeFirst());
+        }
+        placer.settle(turn, demand, Set.of(), Set.of());
+        timer.wakeAt(
+                turn,
+                Collections.min(List.of(
+                        placer.wakeAt(),
+                        reconciliation.wakeAt(turn.now()),
+                        retries.first().orElse(Instant.MAX),
+                        demand.nextRevival().orElse(Instant.MAX))));
+    }
+
+    private void plan(Turn turn, String id) {
+        var members = wanted.getOrDefault(id, List.of());
+        if (!members.isEmpty()) {
+            stopSurplus(turn, id, members);
+        }
+        var live = tasks.tracker().of(id);
+        var names = live.stream().map(MemberTask::name).collect(Collectors.toSet());
+        var missing = members.stream()
+                .filter(member -> !names.contains(member.name()))
+                .toList();
+        var retryAt = tasks.failure(id).map(last -> last.backoff().notBefore()).filter(turn.now()::isBefore);
+        retries.set(id, retryAt);
+        if (missing.isEmpty() || retryAt.isPresent() || live.stream().anyMatch(MemberTask::stopping)) {
+            placer.cancel(turn, id);
+        } else {
+            var locations = live.stream()
+                    .collect(Collectors.groupingBy(
+                            MemberTask::component, Collectors.mapping(MemberTask::location, Collectors.toList())));
+            placer.submit(turn, new Gang(id, 0, missing, locations));
+        }
+    }
+
+    private void stopSurplus(Turn turn, String id, List<Member> members) {
+        var names = members.stream().map(Member::name).collect(Collectors.toSet());
+        boolean hasHead = tasks.tracker().of(id).stream()
+                .anyMatch(task -> task.name().equals(members.getFirst().name()));
+        tasks.stop(turn, id, task -> !hasHead || !names.contains(task.name()));
+        var keys = members.stream()
+                .flatMap(member -> member.volumes().stream())
+                .map(VolumeRequest::key)
+                .collect(Collectors.toSet());
+        volumes.withPrefix(id + "/").stream()
+                .map(VolumeBinding::key)
+                .filter(key -> !keys.contains(key))
+                .forEach(volumes::keep);
+    }
+
+    private List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> assignments) {
+        var launch = turn.entropy().hex();
+        var records = assignments.stream()
+                .map(at -> MemberTask.staging(gang.id(), launch, at))
+                .toList();
+        records.forEach(tasks::put);
+        return assignments.stream()
+                .map(at -> {
+                    var task = records.get(at.rank());
+                    return at.task(variables.apply(task))
+                            .build(task.taskId(), gang.id() + "." + task.name(), at.agentId());
+                })
+                .toList();
+    }
+
+    private static Role role(List<Member> members) {
+        return members.getFirst().spec().claim().role();
+    }
+
+    private final class Planner implements EventDispatcher.Planner {
+        @Override
+        public void subscribed() {
+            demand.subscribed();
+        }
+
+        @Override
+        public void offered(Turn turn, List<Offer> offers) {
+            var unused = placer.offered(turn, offers).stream().map(Offer::id).toList();
+            if (!unused.isEmpty()) {
+                turn.call(new Decline(unused, OfferRound.NOBODY_WAITS));
+            }
+        }
+
+        @Override
+        public void awake(Turn turn) {
+            timer.fired();
+        }
+    }
+}

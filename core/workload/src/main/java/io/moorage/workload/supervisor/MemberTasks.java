@@ -1,0 +1,118 @@
+package io.moorage.workload.supervisor;
+
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.launch.BackoffPolicy;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.state.StateTable;
+import io.moorage.workload.task.InstanceListener;
+import io.moorage.workload.task.InstanceTracker;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The stored tasks of all workloads, and the effects of their status updates. */
+final class MemberTasks implements InstanceListener<MemberTask> {
+    private static final BackoffPolicy BACKOFF = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
+
+    private final StateTable<MemberTask> table;
+    private final InstanceTracker<String, MemberTask> tracker = new InstanceTracker<>(MemberTask::workload);
+    private final Map<String, Failure> failures = new HashMap<>();
+    private final Consumer<String> changed;
+
+    /** The latest task of a workload that terminated without being stopped. */
+    record Failure(MemberTask task, String message, Backoff backoff) {}
+
+    MemberTasks(StateStore store, Consumer<String> changed) {
+        this.changed = changed;
+        table = store.table("moorage.members", MemberTask.class);
+        table.all().values().forEach(tracker::put);
+    }
+
+    InstanceTracker<String, MemberTask> tracker() {
+        return tracker;
+    }
+
+    boolean unreadable(TaskStatus status) {
+        return table.unreadable().containsKey(status.taskId().value());
+    }
+
+    Optional<Failure> failure(String workload) {
+        return Optional.ofNullable(failures.get(workload));
+    }
+
+    void put(MemberTask task) {
+        table.put(task.taskId().value(), task);
+        tracker.put(task);
+    }
+
+    void stopAll(Turn turn, String workload) {
+        failures.remove(workload);
+        stop(turn, workload, task -> true);
+        changed.accept(workload);
+    }
+
+    void stop(Turn turn, String workload, Predicate<MemberTask> which) {
+        for (var task : tracker.of(workload)) {
+            if (which.test(task) && !task.stopping()) {
+                turn.kill(task);
+                if (task.state() == TaskState.TASK_UNREACHABLE) {
+                    remove(task);
+                } else {
+                    put(task.in(TaskState.TASK_KILLING));
+                }
+            }
+        }
+    }
+
+    private void remove(MemberTask task) {
+        table.remove(task.taskId().value());
+        tracker.remove(task);
+        changed.accept(task.workload());
+    }
+
+    @Override
+    public void reached(Turn turn, MemberTask task, TaskStatus status) {
+        if (!task.stopping() && task.state() != TaskState.TASK_RUNNING) {
+            put(task.in(status.state()));
+        }
+    }
+
+    @Override
+    public void unreachable(Turn turn, MemberTask task) {
+        if (task.bound() && !task.stopping()) {
+            put(task.in(TaskState.TASK_UNREACHABLE));
+        } else {
+            turn.kill(task);
+            remove(task);
+        }
+    }
+
+    @Override
+    public void ended(Turn turn, MemberTask task, TaskStatus status) {
+        remove(task);
+        if (task.stopping()) {
+            return;
+        }
+        var before = failure(task.workload())
+                .map(Failure::backoff)
+                .filter(backoff -> !backoff.forgotten(BACKOFF, turn.now()));
+        failures.put(
+                task.workload(),
+                new Failure(
+                        task.in(status.state()), status.message(), Backoff.afterFailure(before, BACKOFF, turn.now())));
+        if (task.state() != TaskState.TASK_RUNNING) {
+            stop(turn, task.workload(), other -> other.launch().equals(task.launch()));
+        }
+    }
+
+    @Override
+    public boolean stopping(MemberTask task) {
+        return task.stopping();
+    }
+}

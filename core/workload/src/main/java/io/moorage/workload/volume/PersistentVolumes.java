@@ -1,0 +1,275 @@
+package io.moorage.workload.volume;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Filters;
+import io.moorage.api.Offer;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.AgentFate;
+import io.moorage.api.scheduler.SchedulerCall.Accept;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.workload.Turn;
+import io.moorage.workload.launch.OfferDemand;
+import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.Decider;
+import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.volume.VolumeBinding.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The persistent volumes of a framework's instances. An instance's first launch creates its volumes and reserves its
+ * task's scalar resources; later launches go to the same agent. Only {@link #destroy} deletes data.
+ *
+ * <p>A {@code GangPlacer} drives this class by itself. With an {@link OfferRound}, pass events to {@link #on} and offers
+ * through {@link #cleanUp}, match with {@link #deciders}, launch with {@link #attach}, and request offers for {@link
+ * #readyRoles}.
+ */
+@Experimental(since = "0.2")
+public final class PersistentVolumes {
+    /** The role for workloads that have volumes but no role, because nothing can be reserved for {@code *}. */
+    public static final Role DEFAULT_ROLE = new Role("stateful");
+
+    /** The name of the table that holds the bindings. */
+    public static final String TABLE = "moorage.volumes";
+
+    private final Bindings bindings;
+    private final Reservations reservations;
+
+    /**
+     * Loads the bindings.
+     *
+     * @param framework the framework's name, which labels its reservations and must not change
+     * @param roles the framework's roles, to which a role is added while its volumes await cleanup
+     */
+    public PersistentVolumes(String framework, StateStore store, RoleUse roles) {
+        bindings = new Bindings(store, roles);
+        reservations = new Reservations(framework);
+    }
+
+    /** Returns the role, or {@link #DEFAULT_ROLE} in place of {@code *}. */
+    public static Role roleFor(Role role) {
+        return role.equals(Role.DEFAULT) ? DEFAULT_ROLE : role;
+    }
+
+    public Optional<VolumeBinding> find(String key) {
+        return Optional.ofNullable(bindings.byKey().get(key));
+    }
+
+    /** Returns the bindings whose key has the prefix, sorted by key. */
+    public List<VolumeBinding> withPrefix(String prefix) {
+        return List.copyOf(
+                bindings.byKey().subMap(prefix, prefix + Character.MAX_VALUE).values());
+    }
+
+    /** Returns an error message if the instance already has different volumes. Check this at submission. */
+    public Optional<String> conflict(VolumeRequest request) {
+        return find(request.key())
+                .filter(binding -> !binding.role().equals(request.claim().role())
+                        || !binding.volumes().equals(request.volumes()))
+                .map(binding ->
+                        "Instance '%s' already has volumes with another role, size or path. Use the same settings, or delete its data first."
+                                .formatted(request.key()));
+    }
+
+    /** Keeps the instance's data for a later launch, and unreserves its other resources once its task is terminal. */
+    public void keep(String key) {
+        find(key)
+                .filter(binding -> binding.state() == State.BOUND || binding.state() == State.CREATING)
+                .ifPresent(binding -> bindings.put(binding.in(State.RELEASING)));
+    }
+
+    /** Deletes the instance's data once its task is terminal. The next launch with this key gets new volumes. */
+    public void destroy(String key) {
+        find(key).ifPresent(binding -> {
+            if (binding.state() == State.LOST) {
+                bindings.remove(binding);
+            } else {
+                bindings.put(binding.in(State.DESTROYING));
+            }
+        });
+    }
+
+    /** Observes an event. Call it for every event. */
+    public void on(Turn turn, SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed) {
+            bindings.reconcile(turn);
+        } else if (event instanceof SchedulerEvent.UpdateOperationStatus update) {
+            bindings.update(turn, update.status());
+        } else if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
+            bindings.agentGone(agent.agentId());
+        } else if (event instanceof SchedulerEvent.Update update
+                && update.status().state() == TaskState.TASK_GONE_BY_OPERATOR) {
+            update.status().agentId().ifPresent(bindings::agentGone);
+        }
+    }
+
+    /** Returns the roles that need offers for cleanup, for {@link OfferDemand}. */
+    public Set<Role> readyRoles() {
+        return bindings.cleaning().stream().map(VolumeBinding::role).collect(Collectors.toSet());
+    }
+
+    /** Returns the roles whose filters should be cleared, and resets them. */
+    public Set<Role> takeGrown() {
+        return bindings.takeGrown();
+    }
+
+    /** Accepts the offers that have something to destroy or unreserve, and returns the others. */
+    public List<Offer> cleanUp(Turn turn, List<Offer> offers) {
+        var rest = new ArrayList<Offer>();
+        for (var offer : offers) {
+            if (offer.resources().special().isEmpty()
+                    || !cleanUpOffer(
+                            turn, AgentOffer.combine(List.of(offer), turn.now()).getFirst())) {
+                rest.add(offer);
+            }
+        }
+        return rest;
+    }
+
+    private boolean cleanUpOffer(Turn turn, AgentOffer offer) {
+        for (var binding : bindings.cleaning()) {
+            var volumes =
+                    binding.agentId().equals(offer.agentId()) && binding.role().equals(offer.role())
+                            ? binding.volumesIn(offer.remaining())
+                            : Resources.NONE;
+            if (volumes.isEmpty()) {
+                continue;
+            }
+            if (binding.state() == State.DESTROYING) {
+                offer.convert(Bindings.destroy(binding, volumes));
+            } else if (reservations
+                    .reservedFor(binding.id()::equals, offer.remaining())
+                    .isEmpty()) {
+                bindings.put(binding.in(State.KEPT));
+            }
+        }
+        reservations.unreserve(
+                id -> bindings.byId(id)
+                        .filter(binding -> binding.state() == State.BOUND || binding.state() == State.CREATING)
+                        .isEmpty(),
+                offer);
+        if (offer.operations().isEmpty()) {
+            return false;
+        }
+        // The filter only takes effect if the operations fail.
+        turn.call(new Accept(offer.ids(), offer.operations(), Filters.DEFAULT));
+        return true;
+    }
+
+    /** Returns a decider for the volumes, followed by the given ones, which then examine the {@link #preview}. */
+    public <W> List<Decider<W>> deciders(Function<W, Optional<VolumeRequest>> request, List<Decider<W>> others) {
+        var all = new ArrayList<Decider<W>>();
+        all.add(new Named<>(
+                "volumes",
+                (work, offer) ->
+                        request.apply(work).map(wanted -> decide(wanted, offer)).orElse(Verdict.YES)));
+        for (var other : others) {
+            all.add(new Named<>(
+                    other.name(),
+                    (work, offer) -> other.decide(
+                            work,
+                            request.apply(work)
+                                    .map(wanted -> preview(wanted, offer))
+                                    .orElse(offer))));
+        }
+        return all;
+    }
+
+    private record Named<W>(String name, Decider<W> decider) implements Decider<W> {
+        @Override
+        public Verdict decide(W work, AgentOffer offer) {
+            return decider.decide(work, offer);
+        }
+    }
+
+    private Verdict decide(VolumeRequest request, AgentOffer offer) {
+        var binding = find(request.key());
+        if (binding.isPresent()) {
+            var conflict = conflict(request);
+            return conflict.isEmpty()
+                            && binding.get().agentId().equals(offer.agentId())
+                            && binding.get()
+                                            .volumesIn(offer.remaining())
+                                            .special()
+                                            .size()
+                                    == request.volumes().size()
+                    ? Verdict.YES
+                    : new Verdict.No(Verdict.Reason.CONSTRAINT, conflict.orElseGet(() -> unavailable(binding.get())));
+        }
+        int found = Reservations.chooseDisks(request, offer).size();
+        if (found == request.volumes().size()) {
+            return Verdict.YES;
+        }
+        var missing = request.volumes().get(found);
+        return new Verdict.No(
+                Verdict.Reason.DISK,
+                "agent '%s' offers no suitable %s disk with %d MiB for volume '%s'"
+                        .formatted(
+                                offer.agentId().value(), missing.type(), missing.sizeMib(), missing.containerPath()));
+    }
+
+    private static String unavailable(VolumeBinding binding) {
+        return "the volumes of '%s' are on agent '%s' (%s), which %s"
+                .formatted(
+                        binding.key(),
+                        binding.agentId().value(),
+                        binding.host(),
+                        binding.state() == State.LOST
+                                ? "was marked gone; delete the instance's data to start it elsewhere"
+                                : "has not offered them");
+    }
+
+    /** Returns a copy of the offer with what the task can use: its own reservation, but not the disk of new volumes. */
+    public AgentOffer preview(VolumeRequest request, AgentOffer offer) {
+        var left = offer.remaining();
+        return offer.withRemaining(find(request.key())
+                .map(binding -> reservations.reservedFor(binding.id()::equals, left))
+                .map(own -> left.minus(own).plus(own.unreserve()))
+                .orElseGet(() -> left.minus(Resources.of(Reservations.chooseDisks(request, offer)))));
+    }
+
+    /**
+     * Adds the reservations and any new volumes to an offer that passed the {@link #deciders}. The reservation is
+     * renewed at each launch, so a task may differ in size from the previous one.
+     *
+     * @return the task with its volumes and exact resources, for {@link AgentOffer#launch}
+     */
+    public TaskInfo attach(Turn turn, VolumeRequest request, AgentOffer offer, TaskInfo task) {
+        var binding =
+                find(request.key()).map(known -> known.in(State.BOUND)).orElseGet(() -> create(turn, request, offer));
+        bindings.put(binding);
+        reservations.unreserve(binding.id()::equals, offer);
+        var resources = binding.volumesIn(offer.remaining());
+        for (var resource : request.claim().usable(offer.remaining()).find(task.resources()).orElseThrow().stream()
+                .toList()) {
+            resources = resources.with(reservations.reserve(binding, resource, offer));
+        }
+        return task.with(resources);
+    }
+
+    private VolumeBinding create(Turn turn, VolumeRequest request, AgentOffer offer) {
+        var id = "%.80s-%s%s"
+                .formatted(
+                        request.key().replaceAll("[^\\w-]", "_"),
+                        turn.entropy().hex(),
+                        turn.entropy().hex());
+        var location = new HashMap<>(offer.attributes());
+        location.put(AgentOffer.HOSTNAME, offer.host());
+        var binding = new VolumeBinding(
+                id, request.key(), offer.role(), offer.agentId(), location, request.volumes(), State.CREATING);
+        offer.convert(Bindings.create(
+                binding, reservations.reserveDisks(binding, Reservations.chooseDisks(request, offer), offer)));
+        return binding;
+    }
+}

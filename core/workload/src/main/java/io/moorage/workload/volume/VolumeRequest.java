@@ -1,0 +1,23 @@
+package io.moorage.workload.volume;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.workload.offer.RoleClaim;
+import java.util.List;
+
+/**
+ * The volumes of one instance.
+ *
+ * @param key the instance's name, which is the same for each of its tasks and unique in the framework
+ * @param claim the claim of its tasks, whose role cannot be {@code *}; see {@link PersistentVolumes#roleFor}
+ */
+@Experimental(since = "0.2")
+public record VolumeRequest(String key, RoleClaim claim, List<VolumeSpec> volumes) {
+    public VolumeRequest {
+        volumes = List.copyOf(volumes);
+        if (volumes.isEmpty() || claim.role().equals(Role.DEFAULT)) {
+            throw new IllegalArgumentException(
+                    "Instance '%s' needs at least one volume and a role other than '*'.".formatted(key));
+        }
+    }
+}
