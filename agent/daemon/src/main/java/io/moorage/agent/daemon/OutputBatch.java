@@ -1,28 +1,42 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.engine.AgentOutput;
+import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorReport;
 import io.moorage.api.TaskKey;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Collects the engine's outputs for one group of inputs, and merges consecutive status updates into one message: each
- * message costs a system call at both ends and a turn of the master.
+ * message costs a system call at both ends and a turn of the master. A container is resized once per group.
  */
 final class OutputBatch {
     private static final long PAYLOAD_BYTES_MAX = LinkProtocol.FRAME_BYTES_MAX / 4;
 
     private final List<AgentOutput> outputs = new ArrayList<>();
     private final Map<TaskKey, ToMaster.StatusUpdate> updates = new LinkedHashMap<>();
+
+    /** The position in {@link #outputs} of each container's resize. */
+    private final Map<ContainerId, Integer> resizes = new HashMap<>();
+
     private long linkId;
     private long payloadBytes;
 
     void add(AgentOutput output) {
+        if (output instanceof AgentOutput.Resize resize) {
+            // The final size takes the place of the first, so that it applies before any of the new tasks is delivered.
+            var first = resizes.putIfAbsent(resize.config().containerId(), outputs.size());
+            if (first != null) {
+                outputs.set(first, resize);
+                return;
+            }
+        }
         if (output instanceof AgentOutput.Send send && send.message() instanceof ToMaster.StatusUpdates message) {
             message.updates().forEach(update -> add(send.linkId(), update));
             return;

@@ -3,17 +3,25 @@ package io.moorage.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.engine.AgentOutput;
+import io.moorage.api.AgentId;
+import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerId;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.moorage.api.StatusSource;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class OutputBatchTest {
@@ -48,6 +56,26 @@ class OutputBatchTest {
         assertThat(batch.finish())
                 .hasSize(2)
                 .endsWith(send(1, update("t" + LinkProtocol.UPDATES_MAX, TaskState.TASK_RUNNING)));
+    }
+
+    @Test
+    void shouldResizeEachContainerOnceBeforeItsFirstDelivery() {
+        // given
+        var delivery = new AgentOutput.Note("delivery");
+
+        // when
+        List.of(resize("a", 32), delivery, resize("b", 16), resize("a", 64), delivery)
+                .forEach(batch::add);
+
+        // then
+        assertThat(batch.finish()).containsExactly(resize("a", 64), delivery, resize("b", 16), delivery);
+    }
+
+    private static AgentOutput resize(String id, int mem) {
+        var task = TaskInfo.process(
+                new TaskId(id), id, new AgentId("agent"), Resources.of(1, mem, 0), CommandInfo.shell(":", Map.of()));
+        return new AgentOutput.Resize(
+                new ContainerConfig(new ContainerId(id), new FrameworkId("f"), task, "/sandbox", new TreeMap<>(), id));
     }
 
     private static AgentOutput send(long link, ToMaster.StatusUpdate... updates) {

@@ -23,16 +23,22 @@ public final class Sandbox {
      * @param owner absent for the agent's user
      */
     public static void create(Path sandbox, Optional<HostUser> owner) throws IOException {
-        var parent = sandbox.getParent();
-        if (parent != null) {
-            Files.createDirectories(parent);
-        }
         if (!Files.isDirectory(sandbox)) {
+            createAncestors(sandbox);
             Files.createDirectory(
                     sandbox, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
             if (owner.isPresent()) {
                 owner.get().own(sandbox);
             }
+        }
+    }
+
+    /** Avoids the exceptions that {@code Files.createDirectories} throws and catches for each missing or existing level. */
+    private static void createAncestors(Path path) throws IOException {
+        var parent = path.getParent();
+        if (parent != null && !Files.isDirectory(parent)) {
+            createAncestors(parent);
+            Files.createDirectories(parent);
         }
     }
 
