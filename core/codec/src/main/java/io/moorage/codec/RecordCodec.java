@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /**
  * Turns records of one type, or of one sealed family, into bytes and back. Unknown fields are ignored and absent ones are
@@ -29,6 +30,15 @@ public final class RecordCodec<T> {
     /** The same records as JSON text, for people and tests. */
     public static <T> RecordCodec<T> json(Class<T> type) {
         return new RecordCodec<>(type, Mappers.JSON.writerFor(type), Mappers.JSON.readerFor(type));
+    }
+
+    /** Builds the CBOR serializers of a type and its sealed subtypes now, instead of at their first use. */
+    public static void prepare(Class<?> type) {
+        if (type.isSealed()) {
+            Stream.of(type.getPermittedSubclasses()).forEach(RecordCodec::prepare);
+        } else {
+            var unused = cbor(type);
+        }
     }
 
     public byte[] encode(T value) {

@@ -40,6 +40,7 @@ import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.loop.KnownTurns;
 import io.moorage.master.loop.LoopOutlet;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.loop.StandbyWarmUp;
 import io.moorage.master.membership.ListenAddress;
 import io.moorage.master.membership.Membership;
 import io.moorage.master.mesos.FrameworkStreams;
@@ -92,6 +93,9 @@ public final class Master implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
     private static final long CLOSE_SECONDS = 5;
     private static final long TOKENS_LOOK_MILLIS = 1_000;
+
+    /** Late enough not to slow down the start. */
+    private static final long WARM_UP_MILLIS = 5_000;
     /** Of what nobody waits for. */
     private static final Ticket UNANSWERED = new Ticket(0);
 
@@ -388,6 +392,17 @@ public final class Master implements AutoCloseable {
                 trust.isPresent() ? data.writeAuthority(trust.get()) : "");
         data.writePorts(port, registryPort);
         replication.start(ready);
+        vertx.setPeriodic(WARM_UP_MILLIS, this::warmUpIfStandby);
+    }
+
+    private void warmUpIfStandby(long timer) {
+        if (otherLeader().isPresent() && vertx.cancelTimer(timer)) {
+            plugins.warmUp();
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("warm-up")
+                    .start(() -> StandbyWarmUp.run(config.limits().engine(), Instant.now()));
+        }
     }
 
     private Secrets startSecrets() throws IOException {

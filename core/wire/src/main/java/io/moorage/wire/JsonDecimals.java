@@ -18,7 +18,11 @@ public final class JsonDecimals {
             return 1 / value < 0 ? "-0.0" : "0.0";
         }
         // Double.toString has the shortest digits (Raffaello Giulietti, "The Schubfach way to render doubles").
-        var shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
+        var text = Double.toString(value);
+        if (text.indexOf('E') < 0) {
+            return text;
+        }
+        var shortest = new BigDecimal(text).stripTrailingZeros();
         int point = shortest.precision() - shortest.scale();
         if (point > PLAIN_EXPONENT_MAX || point <= PLAIN_EXPONENT_MIN) {
             return scientific(shortest, point - 1);

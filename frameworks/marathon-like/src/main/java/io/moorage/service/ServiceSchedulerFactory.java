@@ -1,12 +1,20 @@
 package io.moorage.service;
 
+import io.moorage.api.Blob;
 import io.moorage.api.FrameworkCapability;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.service.http.Api;
 import io.moorage.workload.TurnScheduler;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.pf4j.Extension;
 
@@ -23,5 +31,17 @@ public final class ServiceSchedulerFactory implements SchedulerFactory {
     @Override
     public Scheduler create(Start start) {
         return new ServiceScheduler(start, describe().framework());
+    }
+
+    @Override
+    public void warmUp(Start start) {
+        var app = Blob.utf8("{\"cmd\": \"true\", \"env\": {\"NAME\": \"value\"}}");
+        var request = new Request("PUT", "/v2/apps/warm-up", Map.of(), Map.of("content-type", "application/json"), app);
+        var scheduler = create(start);
+        for (var event : List.of(
+                new SchedulerEvent.Subscribed(new FrameworkId("warm-up")),
+                new SchedulerEvent.Requested(new RequestId(1), request))) {
+            scheduler.on(new Delivery(start.now(), start.entropy(), event));
+        }
     }
 }

@@ -22,4 +22,13 @@ public interface SchedulerFactory extends ExtensionPoint {
      * becomes leader. If this method throws, the error is shown to the operator and the plugin does not run.
      */
     Scheduler create(Start start);
+
+    /**
+     * Runs typical work on throwaway objects, so that the JVM has loaded the code before a failover needs it. A standby
+     * master may call this on any thread, also while {@link #create} runs. It must have no side effects.
+     *
+     * @param start an empty state, for a scheduler whose calls are discarded
+     * @since 0.2
+     */
+    default void warmUp(Start start) {}
 }

@@ -397,7 +397,7 @@ final class HostedPlugin {
         });
     }
 
-    private synchronized PluginRunner runner() {
+    synchronized PluginRunner runner() {
         return runners.present();
     }
 

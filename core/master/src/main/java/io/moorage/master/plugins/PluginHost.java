@@ -188,6 +188,11 @@ public final class PluginHost implements AutoCloseable {
         byId.values().forEach(HostedPlugin::end);
     }
 
+    /** Lets the loaded plugins warm up in the background. */
+    public void warmUp() {
+        byId.values().forEach(plugin -> plugin.runner().warmUp());
+    }
+
     public void tell(FrameworkId frameworkId, Incarnation incarnation, SchedulerEvent event) {
         pluginOf(frameworkId).ifPresent(plugin -> plugin.tell(frameworkId, incarnation, event));
     }

@@ -48,10 +48,11 @@ final class PluginRunner {
 
     private volatile @Nullable SchedulerDescription description;
     private volatile String version;
+    private volatile PluginSource.@Nullable Opened opened;
     private volatile boolean closed;
 
     // The thread's own.
-    private PluginSource.@Nullable Opened opened;
+
     private @Nullable Scheduler scheduler;
     private final GatheredBatch gathered = new GatheredBatch();
 
@@ -249,6 +250,27 @@ final class PluginRunner {
 
     void begin(Incarnation incarnation, Map<String, Blob> entries) {
         work.begin(incarnation, entries);
+    }
+
+    /** Warms the plugin's code up on a thread of its own, so that a slow plugin cannot delay a failover. */
+    void warmUp() {
+        var loaded = opened;
+        if (loaded != null) {
+            var start = new Start(
+                    IncarnationStage.NOBODY,
+                    new TreeMap<>(),
+                    host.clock().instant(),
+                    host.entropy(),
+                    host.settings(source));
+            var warming = Thread.ofPlatform()
+                    .daemon()
+                    .name("warm-up-" + source.id().value())
+                    .uncaughtExceptionHandler((failed, e) -> LOG.warn(
+                            "Plugin '{}' failed to warm up.", source.id().value(), PluginFailure.of(e)))
+                    .unstarted(() -> loaded.factory().warmUp(start));
+            warming.setContextClassLoader(thread.getContextClassLoader());
+            warming.start();
+        }
     }
 
     /** False if it does not keep up. */
