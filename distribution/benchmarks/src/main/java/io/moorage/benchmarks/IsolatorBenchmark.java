@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.ExtensionException;
 import io.moorage.agent.runtime.extension.PluginIsolation;
+import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
@@ -74,7 +75,9 @@ final class IsolatorBenchmark {
         var extensions = new AgentExtensions(directory);
         var plugins = new PluginIsolation(extensions, HostUsers.agentAlone());
         var processes = new ProcessContainerizer(
-                ProcessConfig.in(directory.resolve("keeper")), List.of(new PortsIsolator()), plugins.prepared());
+                ProcessConfig.in(directory.resolve("keeper")),
+                List.of(new PortsIsolator(), CgroupIsolator.detect(directory)),
+                plugins.prepared());
         try (extensions;
                 var runtime = plugins.attach(processes)) {
             runtime.recover(List.of(), this::onEvent);

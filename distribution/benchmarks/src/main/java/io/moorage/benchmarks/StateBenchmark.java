@@ -16,11 +16,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Mesos' {@code /state} of a large cluster: how long it takes one who asks and many, {@code /health} beside them, and what they cost the offers. */
 final class StateBenchmark {
+    private static final int CONCURRENT_CONNECTS = 64;
     private static final Resources OF_TASK = Resources.of(0.1, 32, 1);
     private static final Duration HEALTH_EVERY = Duration.ofMillis(20);
 
@@ -69,20 +72,29 @@ final class StateBenchmark {
 
     /** Registers agents that together run that many tasks of the framework. */
     List<LinkedAgent> connectAgents(HttpClient client, FrameworkId framework, int agents, int tasks) {
-        var connected = new ArrayList<LinkedAgent>();
-        for (int i = 0; i < agents; i++) {
-            int from = (int) ((long) tasks * i / agents);
-            int to = (int) ((long) tasks * (i + 1) / agents);
-            connected.add(LinkedAgent.connect(
-                    client,
-                    master.port(),
-                    "simulated-" + i,
-                    Resources.of(32, 65_536, 100_000),
-                    NOBODY,
-                    running(framework, from, to)));
-            report.progress("agents", i + 1, agents);
+        var connecting = new ArrayList<CompletableFuture<LinkedAgent>>();
+        try (var threads = Executors.newFixedThreadPool(CONCURRENT_CONNECTS)) {
+            for (int i = 0; i < agents; i++) {
+                var hostname = "simulated-" + i;
+                int from = (int) ((long) tasks * i / agents);
+                int to = (int) ((long) tasks * (i + 1) / agents);
+                connecting.add(CompletableFuture.supplyAsync(
+                        () -> LinkedAgent.connect(
+                                client,
+                                master.port(),
+                                hostname,
+                                Resources.of(32, 65_536, 100_000),
+                                NOBODY,
+                                running(framework, from, to)),
+                        threads));
+            }
+            var connected = new ArrayList<LinkedAgent>();
+            for (var agent : connecting) {
+                connected.add(agent.join());
+                report.progress("agents", connected.size(), agents);
+            }
+            return connected;
         }
-        return connected;
     }
 
     private static List<ReportedTask> running(FrameworkId framework, int from, int to) {
