@@ -1,8 +1,31 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
+import java.time.Instant;
+import java.util.Optional;
+
 /**
  * A request that a framework vacate an agent before maintenance, as in Mesos' {@code InverseOffer}. It covers all of
  * the framework's resources on the agent. At most one is outstanding per framework and agent, until it is accepted,
  * declined or rescinded.
+ *
+ * @param drainDeadline present if the agent is being drained. Accepting postpones the kills until this time, or until the
+ *     framework has no tasks left on the agent.
  */
-public record InverseOffer(OfferId id, FrameworkId frameworkId, AgentId agentId, Unavailability unavailability) {}
+public record InverseOffer(
+        OfferId id,
+        FrameworkId frameworkId,
+        AgentId agentId,
+        Unavailability unavailability,
+
+        @Compatible("An older plugin host treats the drain as maintenance.")
+        Optional<Instant> drainDeadline) {
+    public InverseOffer {
+        drainDeadline = drainDeadline == null ? Optional.empty() : drainDeadline;
+    }
+
+    /** Creates an inverse offer for scheduled maintenance. */
+    public InverseOffer(OfferId id, FrameworkId frameworkId, AgentId agentId, Unavailability unavailability) {
+        this(id, frameworkId, agentId, unavailability, Optional.empty());
+    }
+}

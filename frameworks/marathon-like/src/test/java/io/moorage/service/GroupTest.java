@@ -168,8 +168,8 @@ class GroupTest {
                 "{'id':'UPPER'}",
                 "{'groups':[{'id':'a','scaleBy':2}]}",
                 "{'groups':[{'id':'a','version':'2026-01-01T00:00:00.000Z'}]}",
-                "{'enforceRole':true}",
-                "{'version':'2026-01-01T00:00:00.000Z'}")) {
+                "{'groups':[{'id':'a','enforceRole':true}]}",
+                "{'version':'yesterday'}")) {
             send("PUT", "/v2/groups/new", wrong, 422);
         }
         send("PUT", "/v2/groups/new", "{'groups':[{'apps':[]}]}", 400);
@@ -235,7 +235,7 @@ class GroupTest {
         assertThat(host.get("/v2/apps/a").at("/app/cmd").asText()).isEqualTo("run");
         assertThat(host.serving("a"))
                 .singleElement()
-                .satisfies(now -> assertThat(now.info().taskId()).isNotEqualTo(task));
+                .satisfies(now -> assertThat(now.info().taskId()).isEqualTo(task));
         assertThat(host.get("/v2/deployments")).isEmpty();
     }
 
@@ -256,16 +256,16 @@ class GroupTest {
     }
 
     @Test
-    void shouldNotTakeBackWhatARemovalTookAway() {
+    void shouldRestoreWhatARemovalTookAway() {
         // given
         send("POST", "/v2/apps", "{'id':'/a','cmd':'run','cpus':0.5}", 201);
         host.settle(2);
         var id = send("DELETE", "/v2/apps/a", "", 200).get("deploymentId").asText();
+        // when
+        send("DELETE", "/v2/deployments/" + id, "", 200);
+        host.settle(3);
         // then
-        assertThat(send("DELETE", "/v2/deployments/" + id, "", 422)
-                        .get("message")
-                        .asText())
-                .contains("'/a'");
-        assertThat(host.get("/v2/deployments")).hasSize(1);
+        assertThat(host.serving("a")).hasSize(1);
+        assertThat(host.get("/v2/deployments")).isEmpty();
     }
 }

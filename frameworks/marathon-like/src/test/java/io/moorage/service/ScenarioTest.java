@@ -550,7 +550,7 @@ class ScenarioTest {
     }
 
     @Test
-    void shouldLeaveNothingBehindAfterADelete() {
+    void shouldLeaveOnlyTheGroupHistoryAfterADelete() {
         // given
         host.addAgent("a1", 20);
         post("{'id':'/web','cmd':'v1','cpus':1,'instances':2}");
@@ -560,7 +560,7 @@ class ScenarioTest {
         host.settle(2);
         // then
         assertThat(host.live("web")).isEmpty();
-        assertThat(host.committed()).isEmpty();
+        assertThat(host.committed().keySet()).hasSize(2).allMatch(key -> key.startsWith("change:/web@"));
     }
 
     @Test

@@ -41,12 +41,17 @@ final class AppVersions {
         return found.stream().findFirst();
     }
 
-    void put(AppId id, Instant version, Blob stored) {
+    /** Stores a version and deletes the oldest ones beyond the limit, except {@code pinned}. */
+    void put(AppId id, Instant version, Blob stored, Optional<Instant> pinned) {
         restore(id, version, stored);
         writer.put(StateKey.version(id, version), stored);
         var known = of(id);
         while (known.size() > ServiceState.VERSIONS_MAX) {
-            writer.delete(StateKey.version(id, known.pollFirstEntry().getKey()));
+            var oldest = pinned.filter(known.firstKey()::equals)
+                    .map(known::higherKey)
+                    .orElseGet(known::firstKey);
+            known.remove(oldest);
+            writer.delete(StateKey.version(id, oldest));
         }
     }
 

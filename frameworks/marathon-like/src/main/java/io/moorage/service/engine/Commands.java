@@ -1,11 +1,11 @@
 package io.moorage.service.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.service.engine.Deployment.Action;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppReader;
+import io.moorage.service.model.GroupUpdate;
 import io.moorage.service.model.Refusal;
 import io.moorage.service.model.Refusal.Kind;
 import io.moorage.service.model.Result;
@@ -22,11 +22,11 @@ public final class Commands {
     public static final int APPS_MAX = 10_000;
 
     private final ServiceState state;
-    private final Steering steering;
+    private final Shutdowns shutdowns;
 
-    Commands(ServiceState state, Steering steering) {
+    Commands(ServiceState state, Shutdowns shutdowns) {
         this.state = state;
-        this.steering = steering;
+        this.shutdowns = shutdowns;
     }
 
     /** What came of a command. */
@@ -85,34 +85,55 @@ public final class Commands {
      * @param create whether those that are not there are made
      */
     public Result<Change> updateAll(Turn turn, JsonNode body, boolean partial, boolean create, boolean force) {
+        var changes = changes(turn);
+        return addAll(turn, changes, body, partial, create)
+                .<Result<Change>>map(Result.Refused::new)
+                .orElseGet(() -> changes.apply(force));
+    }
+
+    /** Changes the settings of groups and a list of apps together, removing nothing. Returns the steps. */
+    public Result<List<Deployment.Step>> deploy(
+            Turn turn, List<GroupUpdate> groups, JsonNode apps, boolean partial, boolean force, boolean dryRun) {
+        var changes = changes(turn);
+        groups.forEach(changes::configure);
+        var rejection = addAll(turn, changes, apps, partial, true).or(() -> changes.validate(force));
+        if (rejection.isPresent()) {
+            return new Result.Refused<>(rejection.get());
+        }
+        var plan = changes.plan();
+        if (!dryRun) {
+            changes.apply(force);
+        }
+        return plan;
+    }
+
+    private Optional<Refusal> addAll(Turn turn, JointChange changes, JsonNode body, boolean partial, boolean create) {
         if (!body.isArray()) {
-            return new Result.Refused<>(
-                    Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsarray"))));
+            return Optional.of(Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsarray"))));
         }
         if (body.size() > AppLimits.APPS_TOGETHER_MAX) {
-            return refuse(
+            return Optional.of(Refusal.of(
                     Kind.INVALID,
                     "Too many apps in one request: %d (limit %d). Send them in smaller batches."
-                            .formatted(body.size(), AppLimits.APPS_TOGETHER_MAX));
+                            .formatted(body.size(), AppLimits.APPS_TOGETHER_MAX)));
         }
-        var changes = changes(turn);
         for (int i = 0; i < body.size(); i++) {
             var id = AppId.parse(body.get(i).path("id").asText());
             var current = id.flatMap(view(turn)::app);
             if (!create && id.isPresent() && current.isEmpty()) {
-                return new Result.Refused<>(Refusal.noApp(id.get()));
+                return Optional.of(Refusal.noApp(id.get()));
             }
             var read = partial && current.isPresent()
                     ? AppReader.merge(current.get().definition(), body.get(i))
                     : AppReader.read(body.get(i), Optional.empty());
             switch (read) {
                 case Result.Refused<AppDefinition> refused -> {
-                    return new Result.Refused<>(refused.refusal().under("(%d)".formatted(i)));
+                    return Optional.of(refused.refusal().under("(%d)".formatted(i)));
                 }
                 case Result.Ok<AppDefinition> ok -> changes.want(ok.value());
             }
         }
-        return changes.apply(force);
+        return Optional.empty();
     }
 
     public Result<Change> delete(Turn turn, AppId id, boolean force) {
@@ -130,46 +151,19 @@ public final class Commands {
         return changes(turn).restart(app.get()).apply(force);
     }
 
-    /** Ends the record of a deployment; its apps go on to what they are wanted to be. */
-    public Result<Deployment> cancel(Turn turn, String id) {
-        var deployment = view(turn).deployment(id);
-        deployment.ifPresent(state::remove);
-        return deployment.<Result<Deployment>>map(Result.Ok::new).orElseGet(() -> noDeployment(id));
-    }
-
-    /** Takes the apps of a deployment back to what they were before it. */
-    public Result<Change> revert(Turn turn, String id) {
-        var deployment = view(turn).deployment(id);
-        if (deployment.isEmpty()) {
-            return noDeployment(id);
-        }
-        var changes = changes(turn);
-        for (var step : deployment.get().steps()) {
-            var before = state.versions(step.appId()).reversed().stream()
-                    .skip(1)
-                    .findFirst()
-                    .flatMap(version -> view(turn).version(step.appId(), version));
-            if (step.action() == Action.StartApplication) {
-                changes.remove(step.appId());
-            } else if (before.isEmpty()) {
-                return refuse(
-                        Kind.INVALID,
-                        "The previous version of app '%s' is no longer available. Submit its definition again."
-                                .formatted(step.appId()));
-            } else {
-                changes.want(before.get().definition());
-            }
-        }
-        var result = changes.apply(true);
-        if (result instanceof Result.Ok<Change>) {
-            state.remove(deployment.get()); // also where nothing was to be changed back
-        }
-        return result;
+    /** Changes only the instance count. It is rejected while the app is being deployed. */
+    public Result<Change> scale(Turn turn, AppId id, int count) {
+        return view(turn)
+                .app(id)
+                .map(app -> changes(turn)
+                        .want(app.definition().withInstances(count))
+                        .apply(false))
+                .orElseGet(() -> new Result.Refused<>(Refusal.noApp(id)));
     }
 
     /** Ends these instances; they are replaced. */
     public void kill(Turn turn, Collection<Instance> instances) {
-        instances.forEach(instance -> steering.stop(turn, instance));
+        instances.forEach(instance -> shutdowns.stop(turn, instance));
     }
 
     /** Ends these instances and wants so many fewer. */
@@ -216,10 +210,6 @@ public final class Commands {
 
     private JointChange changes(Turn turn) {
         return new JointChange(state, turn);
-    }
-
-    private static <T> Result<T> noDeployment(String id) {
-        return refuse(Kind.NOT_FOUND, "DeploymentPlan %.60s does not exist".formatted(id));
     }
 
     private static <T> Result<T> refuse(Kind kind, String message) {

@@ -39,6 +39,12 @@ public record Explanation(
                 instances.stream().filter(i -> i.running() && !i.stopping()).count();
         sentences.add((app.definition().instances() == 1 ? "%d of %d instance running." : "%d of %d instances running.")
                 .formatted(running, app.definition().instances()));
+        long outdated =
+                instances.stream().filter(i -> !i.stopping() && !app.matches(i)).count();
+        if (outdated > 0) {
+            sentences.add("%s still on an earlier version.".formatted(instancesAre(outdated)));
+        }
+        sentences.addAll(Diagnosis.failingChecks(app, instances));
         long stopping = instances.stream().filter(Instance::stopping).count();
         if (stopping > 0) {
             sentences.add(
@@ -78,7 +84,7 @@ public record Explanation(
         sentences.addAll(refused);
     }
 
-    private static String instancesAre(long count) {
+    static String instancesAre(long count) {
         return count == 1 ? "1 instance is" : count + " instances are";
     }
 }

@@ -10,8 +10,13 @@ import io.moorage.service.model.GroupUpdate;
 import io.moorage.service.model.Refusal;
 import io.moorage.service.model.Refusal.Kind;
 import io.moorage.service.model.Result;
+import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What users ask for of groups: the apps of one change together, or none of them does. */
 public final class GroupCommands {
@@ -21,16 +26,38 @@ public final class GroupCommands {
         this.state = state;
     }
 
-    /** Of the group and all below, in order of their ids. */
-    public List<App> apps(Turn turn, GroupPath group) {
-        return new TenantView(state, turn)
-                .apps().stream().filter(app -> group.covers(app.id())).toList();
+    public GroupTree tree(Turn turn, GroupPath group) {
+        return treeAt(turn, group, Instant.MAX);
+    }
+
+    /** Returns the versions to which the group can return, the newest first. */
+    public List<Instant> versions(Turn turn, GroupPath group) {
+        var view = new TenantView(state, turn);
+        var logged = state.changes()
+                .within(group)
+                .filter(entry -> view.owns(entry.role()))
+                .map(ChangeLog.Entry::version);
+        return Stream.concat(treeAt(turn, group, Instant.MIN).version().stream(), logged)
+                .distinct()
+                .toList()
+                .reversed();
+    }
+
+    public Optional<GroupTree> version(Turn turn, GroupPath group, Instant version) {
+        return Optional.of(version)
+                .filter(versions(turn, group)::contains)
+                .map(at -> treeAt(turn, group, at))
+                .filter(GroupTree::exists);
+    }
+
+    private GroupTree treeAt(Turn turn, GroupPath group, Instant version) {
+        return GroupTree.at(state, new TenantView(state, turn), group, version);
     }
 
     /** Like {@link #update}, but only for a group that is not there. */
     public Result<Change> create(Turn turn, GroupUpdate group, boolean force) {
         var path = group.path();
-        if (path.equals(GroupPath.ROOT) || !apps(turn, path).isEmpty()) {
+        if (tree(turn, path).exists()) {
             return refuse(Kind.DUPLICATE, "Group %s is already created. Use PUT to change this group.".formatted(path));
         }
         if (state.app(new AppId(path.value())).isPresent()) {
@@ -40,7 +67,7 @@ public final class GroupCommands {
     }
 
     public Result<Change> update(Turn turn, GroupUpdate group, boolean force) {
-        return change(turn, group).apply(force);
+        return notify(group.path(), change(turn, group).apply(force));
     }
 
     /** What {@link #update} would do. */
@@ -49,29 +76,68 @@ public final class GroupCommands {
     }
 
     public Result<Change> delete(Turn turn, GroupPath group, boolean force) {
-        var apps = apps(turn, group);
-        if (apps.isEmpty() && !group.equals(GroupPath.ROOT)) {
+        var tree = tree(turn, group);
+        if (!tree.exists()) {
             return refuse(Kind.NOT_FOUND, "Group '%s' does not exist".formatted(group));
         }
         var changes = new JointChange(state, turn);
-        apps.forEach(app -> changes.remove(app.id()));
-        return changes.apply(force);
+        prune(tree, changes, id -> false, path -> false);
+        return notify(group, changes.apply(force));
+    }
+
+    private Result<Change> notify(GroupPath path, Result<Change> result) {
+        if (result instanceof Result.Ok<Change>(var change)) {
+            state.listeners().forEach(listener -> listener.groupChanged(path, change.version()));
+        }
+        return result;
     }
 
     private JointChange change(Turn turn, GroupUpdate group) {
         var changes = new JointChange(state, turn);
-        if (group.scaleBy().isPresent()) {
-            apps(turn, group.path())
+        var tree = tree(turn, group.path());
+        if (group.version().isPresent()) {
+            version(turn, group.path(), group.version().get())
+                    .ifPresentOrElse(
+                            earlier -> restore(tree, earlier, changes),
+                            () -> changes.refuse(Refusal.of(
+                                    Kind.NOT_FOUND,
+                                    "Group '%s' does not exist in version %s"
+                                            .formatted(
+                                                    group.path(),
+                                                    Timestamps.print(
+                                                            group.version().get())))));
+        } else if (group.scaleBy().isPresent()) {
+            tree.apps()
+                    .values()
                     .forEach(app -> changes.want(
                             scaled(app.definition(), group.scaleBy().get())));
-            return changes;
+        } else {
+            prune(tree, changes, group::keeps, group::keeps);
+            group.all().forEach(changes::configure);
+            group.definitions().forEach(changes::want);
         }
-        apps(turn, group.path()).stream()
-                .map(App::id)
-                .filter(id -> !group.keeps(id))
-                .forEach(changes::remove);
-        group.definitions().forEach(changes::want);
         return changes;
+    }
+
+    private static void restore(GroupTree tree, GroupTree earlier, JointChange changes) {
+        prune(
+                tree,
+                changes.asRollback(),
+                id -> earlier.apps().containsKey(id.value()),
+                path -> earlier.groups().containsKey(path.prefix()));
+        earlier.groups()
+                .values()
+                .forEach(group -> changes.wantGroup(group.path(), group.dependencies(), group.enforceRole()));
+        earlier.apps().values().forEach(app -> changes.want(app.definition()));
+    }
+
+    private static void prune(
+            GroupTree tree, JointChange changes, Predicate<AppId> keepsApp, Predicate<GroupPath> keepsGroup) {
+        tree.apps().values().stream().map(App::id).filter(keepsApp.negate()).forEach(changes::remove);
+        tree.groups().values().stream()
+                .map(Group::path)
+                .filter(keepsGroup.negate())
+                .forEach(changes::removeGroup);
     }
 
     private static AppDefinition scaled(AppDefinition app, double factor) {

@@ -20,7 +20,6 @@ import java.util.TreeMap;
  * @param version of the app when it was launched
  * @param attributes of its agent, as texts; what constraints of later launches compare with
  * @param checked whether it has a health check, so that running alone does not mean that it works
- * @param stopping whether we want it gone; never undone
  */
 public record Instance(
         TaskId taskId,
@@ -34,7 +33,7 @@ public record Instance(
         Condition condition,
         Optional<Boolean> healthy,
         Optional<Instant> unreachableSince,
-        boolean stopping)
+        Serving serving)
         implements LaunchedTask {
 
     /** How far it has come. The order is the one in which victims are chosen. */
@@ -76,10 +75,19 @@ public record Instance(
 
     /** Whether it serves its users, as far as anyone knows. */
     public boolean works() {
-        return running() && !stopping && (!checked || healthy.orElse(false));
+        return running() && !stopping() && serving.ready() && (!checked || healthy.orElse(false));
     }
 
-    Instance asStopping() {
+    public boolean stopping() {
+        return serving.stopping();
+    }
+
+    /** Returns when a working instance has worked for the given time. */
+    Instant stableAt(int seconds) {
+        return serving.workingSince().or(() -> startedAt).orElse(stagedAt).plusSeconds(seconds);
+    }
+
+    Instance withServing(Serving changed) {
         return new Instance(
                 taskId,
                 appId,
@@ -92,7 +100,7 @@ public record Instance(
                 condition,
                 healthy,
                 unreachableSince,
-                true);
+                changed);
     }
 
     Instance withIp(String ip) {
@@ -109,7 +117,7 @@ public record Instance(
                 condition,
                 healthy,
                 unreachableSince,
-                stopping);
+                serving);
     }
 
     Instance asUnreachable(Instant since) {
@@ -139,6 +147,6 @@ public record Instance(
                 changed,
                 health,
                 since,
-                stopping);
+                serving);
     }
 }

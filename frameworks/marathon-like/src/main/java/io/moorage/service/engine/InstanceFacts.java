@@ -19,7 +19,11 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void reached(Turn turn, Instance instance, TaskStatus status) {
-        var reached = instance.reached(condition(status.state()), status.timestamp(), status.healthy());
+        var reached = instance.reached(condition(status.state()), status.timestamp(), status.healthy())
+                .withServing(instance.serving().checked(status.check()));
+        if (reached.works() && !instance.works()) {
+            reached = reached.withServing(reached.serving().working(turn.now()));
+        }
         boolean ownAddress = state.app(instance.appId())
                 .filter(app -> app.definition().networking().mode() == NetworkSpec.Mode.NAMED)
                 .isPresent();
@@ -43,7 +47,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public boolean stopping(Instance instance) {
-        return instance.stopping();
+        return instance.serving().killed();
     }
 
     @Override
@@ -68,9 +72,12 @@ final class InstanceFacts implements InstanceListener<Instance> {
                         status.exit(),
                         status.message(),
                         status.timestamp()));
-        if (delays(status) && instance.configVersion().equals(app.get().configVersion())) {
+        // A deployment that is on hold launches the previous version, which must back off too.
+        if (delays(status)
+                && (app.get().matches(instance)
+                        || instance.stagedAt().isAfter(app.get().version()))) {
             history = history.with(Optional.of(LaunchDelay.afterFailure(
-                    history.delay(), app.get().definition().backoff(), instance.configVersion(), turn.now())));
+                    history.delay(), app.get().definition().backoff(), app.get().configVersion(), turn.now())));
         }
         state.put(instance.appId(), history);
     }

@@ -64,7 +64,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     private Stream<Instance.Place> places(App app, boolean current) {
         return state.instances(app.id()).stream()
-                .filter(instance -> instance.configVersion().equals(app.configVersion()) == current)
+                .filter(instance -> app.matches(instance) == current)
                 .map(Instance::place);
     }
 
@@ -96,7 +96,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 Instance.Condition.STAGING,
                 Optional.empty(),
                 Optional.empty(),
-                false));
+                Serving.of(app.definition())));
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));
         return InstanceTask.build(app, taskId, offer, ports);
@@ -107,6 +107,6 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     }
 
     private App app(AppId id) {
-        return state.app(id).orElseThrow();
+        return state.launchVersion(id).orElseThrow();
     }
 }

@@ -40,6 +40,11 @@ final class InstanceTask {
                         .map(check -> healthCheck(check, ports, task))
                         .toList())
                 .killGracePeriod(definition.lifecycle().killGracePeriodSeconds().map(Duration::ofSeconds))
+                .check(definition
+                        .lifecycle()
+                        .rollout()
+                        .readiness()
+                        .map(check -> check.toCheck(definition.networking(), ports)))
                 .labels(definition.labels())
                 .discovery(discovery(app, ports))
                 .build();

@@ -6,7 +6,10 @@ import io.moorage.service.engine.Deployment.Action;
 import io.moorage.service.engine.Deployment.Step;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppWriter;
+import io.moorage.service.model.GroupPath;
+import io.moorage.service.model.GroupUpdate;
 import io.moorage.service.model.Refusal;
 import io.moorage.service.model.Refusal.Kind;
 import io.moorage.service.model.Result;
@@ -18,12 +21,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Changes of any number of apps, made together under one deployment or not at all. Each is judged when it is added, beside those
@@ -35,16 +38,21 @@ final class JointChange {
     /** Of all definitions together, each of which is put twice: as what is wanted and as a version. */
     static final int DEFINITIONS_CHARS_MAX = 384 * 1024;
 
+    static final int GROUPS_MAX = 10_000;
+
     private final ServiceState state;
     private final Turn turn;
     private final TenantView view;
-    private final Map<AppId, App> next = new LinkedHashMap<>();
-    private final List<Step> steps = new ArrayList<>();
+    private final ChangeSet changes;
+    private final VersionHistory history;
+    private final Set<AppId> listed = new HashSet<>();
     private final Set<Role> roles = new TreeSet<>(Role.BY_TREE);
     private final Set<Integer> addedPorts = new HashSet<>();
 
     private Optional<Refusal> refusal = Optional.empty();
-    private Optional<Instant> version = Optional.empty();
+    private final List<Instant> unchanged = new ArrayList<>();
+    private boolean rollback;
+    private int groups;
     private int apps;
     private int chars;
 
@@ -54,12 +62,71 @@ final class JointChange {
         view = new TenantView(state, turn);
         roles.addAll(state.roles().roles());
         apps = state.apps().size();
+        groups = state.groups(GroupPath.ROOT).size();
+        changes = new ChangeSet(state, turn);
+        history = new VersionHistory(state);
+    }
+
+    /** Marks the change as a rollback, which has no canaries. Call this first. */
+    JointChange asRollback() {
+        rollback = true;
+        return this;
+    }
+
+    /** Stores a group's settings. Call this before adding the group's apps. */
+    void wantGroup(GroupPath path, List<String> dependencies, boolean enforceRole) {
+        var stored = state.group(path);
+        var owner = stored.map(Group::owner)
+                .orElseGet(() -> turn.caller().roles().stream().findFirst());
+        var wanted = new Group(
+                path,
+                dependencies,
+                enforceRole,
+                owner,
+                stored.map(Group::version).orElse(turn.now()));
+        boolean plain = dependencies.isEmpty() && !enforceRole;
+        if (stored.equals(Optional.of(wanted)) || (plain && stored.isEmpty() && path.equals(GroupPath.ROOT))) {
+            return;
+        }
+        if (turn.caller().confined()
+                && (!view.owns(owner)
+                        || path.equals(GroupPath.ROOT)
+                        || !state.apps(path).stream().allMatch(view::owns))) {
+            if (!plain || stored.isPresent()) {
+                refuse(Refusal.of(
+                        Kind.FORBIDDEN,
+                        "Cannot change the settings of group '%s': it is shared with another role.".formatted(path)));
+            }
+            return;
+        }
+        if (stored.isEmpty() && ++groups > GROUPS_MAX) {
+            refuse(Refusal.of(
+                    Kind.INVALID,
+                    "The limit of %d groups has been reached. Delete a group first.".formatted(GROUPS_MAX)));
+        }
+        chars += dependencies.toString().length();
+        changes.set(path, Optional.of(wanted));
+    }
+
+    /** Stores the settings that an update names, and keeps the others. */
+    void configure(GroupUpdate update) {
+        var stored = state.group(update.path());
+        wantGroup(
+                update.path(),
+                update.dependencies().or(() -> stored.map(Group::dependencies)).orElse(List.of()),
+                update.enforceRole().or(() -> stored.map(Group::enforceRole)).orElse(false));
+    }
+
+    void removeGroup(GroupPath path) {
+        if (state.group(path).filter(group -> view.owns(group.owner())).isPresent()) {
+            changes.set(path, Optional.empty());
+        }
     }
 
     /** Makes an app, or makes it what is given. */
     JointChange want(AppDefinition submitted) {
         var current = view.app(submitted.id());
-        var given = admit(submitted, current.map(App::definition));
+        var given = admit(enforceRole(submitted, current), current.map(App::definition));
         judge(given, current).ifPresent(this::refuse);
         if (refusal.isPresent()) {
             return this;
@@ -75,13 +142,35 @@ final class JointChange {
             refuse(noPort());
         } else if (current.isEmpty()) {
             apps++;
-            add(new App(assigned.get(), turn.now(), turn.now(), turn.now()), Action.StartApplication);
-        } else if (assigned.equals(before)) {
-            note(current.get().version());
+            add(assigned.get(), Action.StartApplication, false, at -> new App(assigned.get(), at, at, at));
+        } else if (assigned.equals(before) && !undoesRestart(current.get())) {
+            unchanged.add(current.get().version());
         } else {
             change(current.get(), assigned.get());
         }
         return this;
+    }
+
+    /** Gives an app the role that its top-level group enforces. An app that already has another role may keep it. */
+    private AppDefinition enforceRole(AppDefinition given, Optional<App> current) {
+        var group = GroupPath.above(given.id()).stream()
+                .skip(1)
+                .findFirst()
+                .flatMap(changes::group)
+                .filter(Group::enforceRole);
+        var named = given.roles().role();
+        if (group.isEmpty()
+                || current.filter(app -> app.definition().roles().role().equals(named))
+                        .isPresent()) {
+            return given;
+        }
+        var role = new Role(group.get().path().value().substring(1));
+        if (!named.equals(role) && (given.roles().given().isPresent() || !named.equals(Role.DEFAULT))) {
+            refuse(Refusal.invalidObject(
+                    "/role",
+                    "Group '%s' enforces role '%s'.".formatted(group.get().path(), role.value())));
+        }
+        return given.withSpec(given.spec().withIdentity(role, given.spec().user()));
     }
 
     /** Applies the caller's roles and launch policy. Scaling is exempt, so that stored apps stay manageable. */
@@ -102,38 +191,70 @@ final class JointChange {
         return given.withSpec(admission.spec());
     }
 
+    private boolean undoesRestart(App current) {
+        return rollback && !state.instances(current.id()).stream().allMatch(current::matches);
+    }
+
     private void change(App current, AppDefinition wanted) {
-        var at = nextVersion(current);
-        var scaledAt = wanted.instances() == current.definition().instances() ? current.lastScalingAt() : at;
-        if (wanted.differsBeyondCount(current.definition())) {
-            add(new App(wanted, at, at, scaledAt), Action.RestartApplication);
+        UnaryOperator<Instant> scaledAt =
+                at -> wanted.instances() == current.definition().instances() ? current.lastScalingAt() : at;
+        if (wanted.differsBeyondCount(current.definition()) || undoesRestart(current)) {
+            var same = history.runningConfigs(wanted);
+            add(
+                    wanted,
+                    Action.RestartApplication,
+                    !history.includesHealthy(wanted.id(), same),
+                    at -> new App(wanted, at, at, scaledAt.apply(at), same));
         } else {
-            add(new App(wanted, at, current.configVersion(), scaledAt), Action.ScaleApplication);
+            add(
+                    wanted,
+                    Action.ScaleApplication,
+                    false,
+                    at -> new App(wanted, at, current.configVersion(), scaledAt.apply(at), current.sameConfigs()));
         }
     }
 
     /** Replaces all instances of an app that stays what it is. */
     JointChange restart(App current) {
-        var at = nextVersion(current);
-        add(new App(current.definition(), at, at, current.lastScalingAt()), Action.RestartApplication);
+        add(
+                current.definition(),
+                Action.RestartApplication,
+                true,
+                at -> new App(current.definition(), at, at, current.lastScalingAt()));
         return this;
     }
 
     JointChange remove(AppId id) {
-        note(turn.now());
-        steps.add(new Step(id, Action.StopApplication));
+        var app = state.app(id);
+        changes.add(new Step(
+                id,
+                Action.StopApplication,
+                app.map(App::definition).filter(JointChange::isPod).isPresent(),
+                0,
+                app.map(App::version),
+                false));
         return this;
+    }
+
+    private static boolean isPod(AppDefinition definition) {
+        return AppWriter.write(definition).has("containers");
     }
 
     /** What would be done, or the first reason against it. */
     Result<List<Step>> plan() {
-        if (steps.size() > APPS_MAX) {
+        var steps = changes.steps();
+        var cycle = changes.cycle();
+        if (!cycle.isEmpty()) {
+            refuse(Refusal.invalidObject(
+                    "/", "Dependency graph has cyclic dependencies: %.1000s.".formatted(String.join(" -> ", cycle))));
+        } else if (changes.groupCount() > AppLimits.APPS_TOGETHER_MAX) {
+            refuse(tooMuch("%d groups".formatted(changes.groupCount()), AppLimits.APPS_TOGETHER_MAX));
+        } else if (steps.size() > APPS_MAX) {
             refuse(tooMuch("%d apps".formatted(steps.size()), APPS_MAX));
         } else if (chars > DEFINITIONS_CHARS_MAX) {
             refuse(tooMuch("%d characters of app definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
         }
-        return refusal.<Result<List<Step>>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(List.copyOf(steps)));
+        return refusal.<Result<List<Step>>>map(Result.Refused::new).orElseGet(() -> new Result.Ok<>(changes.staged()));
     }
 
     /** Returns why {@link #apply} would reject the change, without changing anything. */
@@ -141,22 +262,17 @@ final class JointChange {
         if (plan() instanceof Result.Refused<List<Step>> refused) {
             return Optional.of(refused.refusal());
         }
-        var locking = locking();
-        return locking.isEmpty() || (force && locking.stream().allMatch(view::ownsAll))
+        var locking = changes.locking();
+        boolean fixes = !changes.onlyScales()
+                && locking.stream().allMatch(open -> open.failure().isPresent());
+        return locking.isEmpty() || ((force || fixes) && locking.stream().allMatch(view::ownsAll))
                 ? Optional.empty()
                 : Optional.of(locked(locking));
     }
 
     /** Returns the definition that an app would have after the change. */
     AppDefinition definition(AppId id) {
-        return Optional.ofNullable(next.get(id))
-                .or(() -> state.app(id))
-                .orElseThrow()
-                .definition();
-    }
-
-    private Collection<Deployment> locking() {
-        return state.locking(steps.stream().map(Step::appId).toList());
+        return changes.app(id).orElseThrow().definition();
     }
 
     /** @param force whether deployments that are in the way end */
@@ -165,39 +281,28 @@ final class JointChange {
         if (rejection.isPresent()) {
             return new Result.Refused<>(rejection.get());
         }
-        locking().forEach(state::remove);
-        steps.forEach(this::clear);
-        next.values().forEach(state::put);
-        var deployment = new Deployment(turn.entropy().uuid(), version.orElse(turn.now()), steps);
-        if (!steps.isEmpty()) {
-            state.put(deployment);
-        }
+        var steps = changes.steps();
+        steps.forEach(step -> state.app(step.appId()).ifPresent(app -> history.beforeChange(app, turn.now())));
+        var id = turn.entropy().uuid();
+        changes.store(id, rollback);
+        boolean same = steps.isEmpty() && changes.groupCount() == 0 && !unchanged.isEmpty();
         boolean created = steps.stream().anyMatch(step -> step.action() == Action.StartApplication);
-        return new Result.Ok<>(new Change(deployment.version(), deployment.id(), created));
+        return new Result.Ok<>(new Change(same ? Collections.max(unchanged) : changes.version(), id, created));
     }
 
-    private void clear(Step step) {
-        var id = step.appId();
-        if (step.action() == Action.StopApplication) {
-            state.removeApp(id);
-        } else if (step.action() == Action.RestartApplication) {
-            state.put(id, state.history(id).with(Optional.empty())); // what replaces them may start at once
-        }
-    }
-
-    private void add(App app, Action action) {
-        addedPorts.addAll(app.definition().networking().servicePorts());
-        if (next.put(app.id(), app) != null) {
+    private void add(AppDefinition app, Action action, boolean unproven, Function<Instant, App> inVersion) {
+        addedPorts.addAll(app.networking().servicePorts());
+        if (!listed.add(app.id())) {
             refuse(Refusal.of(Kind.INVALID, "App '%s' is listed twice. Remove the duplicate.".formatted(app.id())));
         }
-        note(app.version());
-        chars += AppWriter.write(app.definition()).toString().length();
-        steps.add(new Step(app.id(), action));
-    }
-
-    /** The newest of all that is touched is what the change is known by. */
-    private void note(Instant touched) {
-        version = Optional.of(later(version.orElse(touched), touched));
+        chars += AppWriter.write(app).toString().length();
+        boolean canary = unproven
+                && !rollback
+                && app.instances() > 0
+                && app.lifecycle().rollout().canaries() > 0
+                && state.instances(app.id()).stream().anyMatch(Instance::works);
+        changes.add(
+                new Step(app.id(), action, isPod(app), 0, state.app(app.id()).map(App::version), canary), inVersion);
     }
 
     private Optional<Refusal> judge(AppDefinition given, Optional<App> current) {
@@ -220,17 +325,8 @@ final class JointChange {
     }
 
     /** The first reason is the one that is told. */
-    private void refuse(Refusal reason) {
+    void refuse(Refusal reason) {
         refusal = Optional.of(refusal.orElse(reason));
-    }
-
-    /** Versions are times, but two changes in one millisecond are two versions. */
-    private Instant nextVersion(App current) {
-        return later(turn.now(), current.version().plusMillis(1));
-    }
-
-    private static Instant later(Instant one, Instant other) {
-        return one.isBefore(other) ? other : one;
     }
 
     private static Refusal tooMuch(String what, int max) {

@@ -11,8 +11,10 @@ import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The brain: events in, calls into the turn. Not thread-safe; its host calls it from one thread at a time. After each event,
@@ -21,29 +23,36 @@ import java.util.Optional;
 public final class ServiceEngine {
     private final ServiceState state;
     private final Reconciliation<Instance> reconciliation;
-    private final Steering steering;
+    private final ServicePlanner planner;
     private final EventDispatcher<Instance> dispatcher;
     private final Commands commands;
     private final GroupCommands groups;
+    private final Shutdowns shutdowns;
+    private final DeploymentRunner runner;
 
     /** @param framework as it subscribes */
     public ServiceEngine(ServiceState state, FrameworkInfo framework) {
         this.state = state;
         var facts = new InstanceFacts(state);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
-        steering = new Steering(state, reconciliation, framework);
+        shutdowns = new Shutdowns(state, reconciliation);
+        runner = new DeploymentRunner(state);
+        planner = new ServicePlanner(state, reconciliation, framework, shutdowns, runner);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
-        dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
-        commands = new Commands(state, steering);
+        dispatcher = new EventDispatcher<>(reconciliation, updates, planner);
+        commands = new Commands(state, shutdowns);
         groups = new GroupCommands(state);
     }
 
     public void on(Turn turn, SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Recovered) {
+            planner.recovered(turn.now());
+        }
         dispatcher.on(turn, event);
     }
 
     public void settle(Turn turn) {
-        steering.settle(turn);
+        planner.settle(turn);
     }
 
     public ServiceState state() {
@@ -59,6 +68,30 @@ public final class ServiceEngine {
         return commands;
     }
 
+    public DeploymentCommands deployments() {
+        return new DeploymentCommands(state, runner);
+    }
+
+    /** Returns the progress of an app that is being deployed. */
+    public Progress progress(AppId id) {
+        return runner.progress(id);
+    }
+
+    /** Returns a sentence for each kind of check that the app's newest instances do not pass. */
+    public List<String> failingChecks(App app) {
+        return Diagnosis.failingChecks(app, state.instances(app.id()));
+    }
+
+    /** Postpones the kill of an instance that has left discovery while it is in use, up to five minutes. */
+    public void holdKills(BiPredicate<Instance, Instant> inUse) {
+        shutdowns.holdKills(inUse);
+    }
+
+    /** Plans the app again at the end of this turn. */
+    public void replan(AppId id) {
+        state.touch(id);
+    }
+
     public GroupCommands groups() {
         return groups;
     }
@@ -69,25 +102,25 @@ public final class ServiceEngine {
 
     /** How many instances each waiting app may launch. */
     public Map<AppId, Integer> waiting() {
-        return steering.waiting();
+        return planner.waiting();
     }
 
     public Optional<OfferLedger> ledger(AppId id) {
-        return steering.ledger(id);
+        return planner.ledger(id);
     }
 
     public Optional<LaunchDelay> delay(App app, Instant now) {
-        return steering.delay(app, now);
+        return planner.delay(app, now);
     }
 
     public WaitingWork waitingWork(App app, Instant now) {
         return new WaitingWork(
                 app.id().value(),
                 frameworkId(),
-                steering.waiting(app.id()),
+                planner.waiting(app.id()),
                 app.definition().roles().claim(),
                 app.definition().spec().sizes(),
-                steering.ledger(app.id()),
+                planner.ledger(app.id()),
                 explain(app, now).sentences(),
                 app.definition().spec().secrets().names());
     }
@@ -97,9 +130,9 @@ public final class ServiceEngine {
         return Explanation.of(
                 app,
                 instances,
-                steering.waiting(app.id()),
-                steering.ledger(app.id()),
-                steering.delay(app, now),
+                planner.waiting(app.id()),
+                planner.ledger(app.id()),
+                planner.delay(app, now),
                 instances.stream().filter(i -> !reconciliation.settled(i)).count(),
                 state.history(app.id()),
                 now);

@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.RoleUse;
@@ -31,7 +32,13 @@ import java.util.TreeSet;
 public final class ServiceState {
     public static final int VERSIONS_MAX = 50;
 
-    private final SortedMap<AppId, App> apps = new TreeMap<>();
+    private final SortedMap<String, App> apps = new TreeMap<>();
+    /** By {@link GroupPath#prefix}. */
+    private final SortedMap<String, Group> groups = new TreeMap<>();
+
+    private final Map<AppId, App> launchVersions = new HashMap<>();
+    private final Map<AppId, Deployment> locks = new HashMap<>();
+    private final List<EngineListener> listeners = new ArrayList<>();
     private final Map<Integer, Integer> servicePortUses = new HashMap<>();
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
@@ -39,10 +46,45 @@ public final class ServiceState {
     private final Map<String, String> quarantine = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
     private final AppVersions versions = new AppVersions(writer, quarantine::put);
+    private final ChangeLog changes = new ChangeLog(writer, quarantine::put);
     private final RoleUse roles = new RoleUse();
     private final Set<AppId> touched = new TreeSet<>();
     /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
     private final Map<AppId, Role> deletedRoles = new HashMap<>();
+
+    public void listen(EngineListener listener) {
+        listeners.add(listener);
+    }
+
+    List<EngineListener> listeners() {
+        return listeners;
+    }
+
+    ChangeLog changes() {
+        return changes;
+    }
+
+    /** Returns the version of the app's next instances. It is an earlier one while a deployment is on hold. */
+    Optional<App> launchVersion(AppId id) {
+        return Optional.ofNullable(launchVersions.get(id)).or(() -> app(id));
+    }
+
+    void launchAs(AppId id, Optional<App> earlier) {
+        earlier.ifPresent(app -> roles.add(app.definition().roles().role()));
+        Optional.ofNullable(launchVersions.remove(id))
+                .ifPresent(app -> roles.remove(app.definition().roles().role()));
+        earlier.ifPresent(app -> launchVersions.put(id, app));
+    }
+
+    Optional<Group> group(GroupPath path) {
+        return Optional.ofNullable(groups.get(path.prefix()));
+    }
+
+    /** Returns the stored settings of the group and of those below it. */
+    Collection<Group> groups(GroupPath path) {
+        return Collections.unmodifiableCollection(
+                (path.equals(GroupPath.ROOT) ? groups : path.within(groups)).values());
+    }
 
     /** The roles of all apps. */
     RoleUse roles() {
@@ -50,15 +92,19 @@ public final class ServiceState {
     }
 
     Role role(AppId id) {
-        return app(id).map(app -> app.definition().roles().role()).orElse(Role.DEFAULT);
+        return launchVersion(id).map(app -> app.definition().roles().role()).orElse(Role.DEFAULT);
     }
 
     public Collection<App> apps() {
         return Collections.unmodifiableCollection(apps.values());
     }
 
+    Collection<App> apps(GroupPath path) {
+        return Collections.unmodifiableCollection(path.within(apps).values());
+    }
+
     public Optional<App> app(AppId id) {
-        return Optional.ofNullable(apps.get(id));
+        return Optional.ofNullable(apps.get(id.value()));
     }
 
     /** Oldest first, the current one included. */
@@ -102,7 +148,11 @@ public final class ServiceState {
     }
 
     public List<Deployment> deploymentsOf(AppId id) {
-        return deployments.values().stream().filter(d -> d.affects(id)).toList();
+        return deploymentOf(id).stream().toList();
+    }
+
+    Optional<Deployment> deploymentOf(AppId id) {
+        return Optional.ofNullable(locks.get(id));
     }
 
     public AppHistory history(AppId id) {
@@ -126,18 +176,30 @@ public final class ServiceState {
                 .count();
     }
 
+    void put(Group group) {
+        restore(group);
+        writer.put(StateKey.GROUP + group.path(), StateCodec.write(group));
+    }
+
+    void remove(GroupPath path) {
+        groups.remove(path.prefix());
+        writer.delete(StateKey.GROUP + path);
+    }
+
     void put(App app) {
+        var before = app(app.id());
         keep(app);
         var stored = Blob.utf8(JsonText.print(StateCodec.write(app)));
         writer.put(StateKey.app(app.id()), stored);
-        versions.put(app.id(), app.version(), stored);
+        versions.put(app.id(), app.version(), stored, history(app.id()).lastHealthy());
+        listeners.forEach(listener -> listener.appChanged(before, Optional.of(app)));
         touched.add(app.id());
     }
 
     private void keep(App app) {
         roles.add(app.definition().roles().role());
         app.definition().networking().servicePorts().forEach(port -> servicePortUses.merge(port, 1, Integer::sum));
-        Optional.ofNullable(apps.put(app.id(), app)).ifPresent(this::release);
+        Optional.ofNullable(apps.put(app.id().value(), app)).ifPresent(this::release);
     }
 
     private void release(App app) {
@@ -149,7 +211,11 @@ public final class ServiceState {
 
     void removeApp(AppId id) {
         lastRole(id).ifPresent(role -> deletedRoles.put(id, role));
-        Optional.ofNullable(apps.remove(id)).ifPresent(this::release);
+        Optional.ofNullable(apps.remove(id.value())).ifPresent(app -> {
+            release(app);
+            listeners.forEach(listener -> listener.appChanged(Optional.of(app), Optional.empty()));
+        });
+        notifyIfTerminated(id);
         quarantine.remove(StateKey.app(id));
         writer.delete(StateKey.app(id));
         versions.remove(id);
@@ -160,28 +226,61 @@ public final class ServiceState {
     }
 
     void put(Instance instance) {
-        if (!instances.put(instance).equals(Optional.of(instance))) {
-            writer.put(StateKey.instance(instance.taskId()), StateCodec.write(instance));
+        var before = instances.put(instance);
+        if (!before.equals(Optional.of(instance))) {
+            listeners.forEach(listener -> listener.instanceChanged(before, Optional.of(instance)));
+            writer.put(StateKey.instance(instance.taskId()), () -> StateCodec.write(instance));
             touched.add(instance.appId());
+        }
+    }
+
+    private void notifyIfTerminated(AppId id) {
+        if (app(id).isEmpty() && !instances.owners().contains(id)) {
+            listeners.forEach(listener -> listener.appTerminated(id));
         }
     }
 
     void remove(Instance instance) {
         instances.remove(instance);
+        listeners.forEach(listener -> listener.instanceChanged(Optional.of(instance), Optional.empty()));
+        notifyIfTerminated(instance.appId());
         releaseRole(instance.appId());
         writer.delete(StateKey.instance(instance.taskId()));
         touched.add(instance.appId());
     }
 
     void put(Deployment deployment) {
-        deployments.put(deployment.id(), deployment);
+        restore(deployment);
         writer.put(StateKey.deployment(deployment.id()), StateCodec.write(deployment));
         deployment.steps().forEach(step -> touched.add(step.appId()));
     }
 
+    /** Reports that a deployment has failed or was cancelled, unless its failure was reported before. */
+    void notifyFailed(Deployment deployment) {
+        if (deployment.failure().isEmpty()) {
+            listeners.forEach(listener -> listener.stepFinished(deployment, false));
+            listeners.forEach(listener -> listener.deploymentFinished(deployment, false));
+        }
+    }
+
+    void start(Deployment deployment) {
+        put(deployment);
+        listeners.forEach(listener -> listener.deploymentStarted(deployment));
+        listeners.forEach(listener -> listener.stepStarted(deployment));
+    }
+
+    void cancel(Deployment deployment) {
+        notifyFailed(deployment);
+        remove(deployment);
+    }
+
     void remove(Deployment deployment) {
         deployments.remove(deployment.id());
-        deployment.steps().forEach(step -> releaseRole(step.appId()));
+        for (var step : deployment.steps()) {
+            locks.remove(step.appId());
+            releaseRole(step.appId());
+            touched.add(step.appId());
+        }
         writer.delete(StateKey.deployment(deployment.id()));
     }
 
@@ -209,7 +308,7 @@ public final class ServiceState {
     }
 
     void touchAll() {
-        touched.addAll(apps.keySet());
+        apps.values().forEach(app -> touched.add(app.id()));
         touched.addAll(instances.owners());
         deployments.values().forEach(d -> d.steps().forEach(step -> touched.add(step.appId())));
     }
@@ -240,6 +339,11 @@ public final class ServiceState {
 
     void restore(Deployment deployment) {
         deployments.put(deployment.id(), deployment);
+        deployment.steps().forEach(step -> locks.put(step.appId(), deployment));
+    }
+
+    void restore(Group group) {
+        groups.put(group.path().prefix(), group);
     }
 
     void restore(AppId id, AppHistory history) {
@@ -252,13 +356,7 @@ public final class ServiceState {
 
     /** Those that any of the given apps is locked by. */
     public List<Deployment> locking(Collection<AppId> ids) {
-        var found = new ArrayList<Deployment>();
-        for (var deployment : deployments.values()) {
-            if (ids.stream().anyMatch(deployment::affects)) {
-                found.add(deployment);
-            }
-        }
-        return found;
+        return ids.stream().flatMap(id -> deploymentOf(id).stream()).distinct().toList();
     }
 
     Optional<Role> lastRole(AppId id) {
@@ -267,7 +365,7 @@ public final class ServiceState {
     }
 
     boolean inUse(AppId id) {
-        return apps.containsKey(id)
+        return apps.containsKey(id.value())
                 || !instances(id).isEmpty()
                 || !deploymentsOf(id).isEmpty();
     }

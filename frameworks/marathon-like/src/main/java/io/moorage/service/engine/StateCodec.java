@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.service.engine.Deployment.Action;
@@ -18,10 +19,12 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
+import io.moorage.service.model.GroupPath;
 import io.moorage.service.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Backoff;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,7 @@ final class StateCodec {
         time(json, "version", app.version());
         time(json, "configVersion", app.configVersion());
         time(json, "lastScalingAt", app.lastScalingAt());
+        app.sameConfigs().forEach(at -> json.withArrayProperty("sameConfigs").add(at.toEpochMilli()));
         return json;
     }
 
@@ -47,7 +51,11 @@ final class StateCodec {
                 readDefinition(json.get("definition")),
                 time(json, "version"),
                 time(json, "configVersion"),
-                time(json, "lastScalingAt"));
+                time(json, "lastScalingAt"),
+                json.path("sameConfigs")
+                        .valueStream()
+                        .map(at -> Instant.ofEpochMilli(at.longValue()))
+                        .toList());
     }
 
     private static AppDefinition readDefinition(JsonNode json) {
@@ -78,7 +86,7 @@ final class StateCodec {
         json.put("condition", instance.condition().name());
         instance.healthy().ifPresent(healthy -> json.put("healthy", healthy));
         instance.unreachableSince().ifPresent(at -> time(json, "unreachableSince", at));
-        json.put("stopping", instance.stopping());
+        instance.serving().write(json);
         return json;
     }
 
@@ -101,7 +109,7 @@ final class StateCodec {
                 Condition.valueOf(text(json, "condition")),
                 json.has("healthy") ? Optional.of(json.get("healthy").booleanValue()) : Optional.empty(),
                 optionalTime(json, "unreachableSince"),
-                json.get("stopping").booleanValue());
+                Serving.read(json));
     }
 
     static ObjectNode write(Deployment deployment) {
@@ -109,20 +117,57 @@ final class StateCodec {
         json.put("id", deployment.id());
         time(json, "version", deployment.version());
         var steps = json.putArray("steps");
-        deployment
-                .steps()
-                .forEach(step -> steps.addObject()
-                        .put("app", step.appId().value())
-                        .put("action", step.action().name()));
-        return json;
+        for (var step : deployment.steps()) {
+            var written = steps.addObject()
+                    .put("app", step.appId().value())
+                    .put("action", step.action().name())
+                    .put("pod", step.pod())
+                    .put("stage", step.stage())
+                    .put("canary", step.canary());
+            step.from().ifPresent(at -> time(written, "from", at));
+        }
+        deployment.failure().ifPresent(failure -> json.put("failure", failure));
+        return json.put("stage", deployment.stage())
+                .put("paused", deployment.paused())
+                .put("rollback", deployment.rollback());
     }
 
     static Deployment readDeployment(JsonNode json) {
-        var steps = new ArrayList<Deployment.Step>();
-        json.get("steps")
-                .forEach(step -> steps.add(
-                        new Deployment.Step(new AppId(text(step, "app")), Action.valueOf(text(step, "action")))));
-        return new Deployment(text(json, "id"), time(json, "version"), steps);
+        var steps = json.get("steps")
+                .valueStream()
+                .map(step -> new Deployment.Step(
+                        new AppId(text(step, "app")),
+                        Action.valueOf(text(step, "action")),
+                        step.path("pod").booleanValue(),
+                        step.path("stage").intValue(),
+                        optionalTime(step, "from"),
+                        step.path("canary").booleanValue()))
+                .toList();
+        return new Deployment(
+                text(json, "id"),
+                time(json, "version"),
+                steps,
+                json.path("stage").intValue(),
+                json.path("paused").booleanValue(),
+                json.optional("failure").map(JsonNode::asText),
+                json.path("rollback").booleanValue());
+    }
+
+    static ObjectNode write(Group group) {
+        var json = begin(VERSION).put("path", group.path().value()).put("enforceRole", group.enforceRole());
+        group.dependencies().forEach(json.putArray("dependencies")::add);
+        group.owner().ifPresent(role -> json.put("owner", role.value()));
+        time(json, "version", group.version());
+        return json;
+    }
+
+    static Group readGroup(JsonNode json) {
+        return new Group(
+                new GroupPath(text(json, "path")),
+                json.get("dependencies").valueStream().map(JsonNode::asText).toList(),
+                json.get("enforceRole").booleanValue(),
+                json.optional("owner").map(role -> new Role(role.asText())),
+                time(json, "version"));
     }
 
     static ObjectNode write(AppHistory history) {
@@ -136,6 +181,11 @@ final class StateCodec {
         });
         var exits = json.putArray("exits");
         history.exits().forEach(exit -> writeExit(exits.addObject(), exit));
+        for (var outcome : history.outcomes()) {
+            var written = json.withArrayProperty("outcomes").addObject();
+            time(written, "version", outcome.version());
+            outcome.failure().ifPresent(failure -> written.put("failure", failure));
+        }
         return json;
     }
 
@@ -171,7 +221,12 @@ final class StateCodec {
                                 at.get("failures").intValue())));
         List<Exit> exits = new ArrayList<>();
         json.get("exits").forEach(exit -> exits.add(readExit(exit)));
-        return new AppHistory(delay, exits);
+        var outcomes = json.path("outcomes")
+                .valueStream()
+                .map(outcome -> new AppHistory.Outcome(
+                        time(outcome, "version"), outcome.optional("failure").map(JsonNode::asText)))
+                .toList();
+        return new AppHistory(delay, exits, outcomes);
     }
 
     private static Exit readExit(JsonNode json) {

@@ -11,6 +11,8 @@ final class StateKey {
     static final String INSTANCE = "instance:";
     static final String DEPLOYMENT = "deployment:";
     static final String HISTORY = "history:";
+    static final String GROUP = "group:";
+    static final String CHANGE = "change:";
 
     private StateKey() {}
 

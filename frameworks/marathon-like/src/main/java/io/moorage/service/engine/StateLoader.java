@@ -17,6 +17,9 @@ public final class StateLoader {
         reader.read(stored, (key, value) -> {
             if (key.startsWith(StateKey.VERSION)) {
                 restoreVersion(state, key, value);
+            } else if (key.startsWith(StateKey.CHANGE)) {
+                reader.readJson(
+                        Map.of(key, value), (same, json) -> state.changes().restore(json, value));
             } else {
                 reader.readJson(Map.of(key, value), (same, json) -> restore(state, key, json));
             }
@@ -37,6 +40,8 @@ public final class StateLoader {
             state.restore(StateCodec.readInstance(json));
         } else if (key.startsWith(StateKey.DEPLOYMENT)) {
             state.restore(StateCodec.readDeployment(json));
+        } else if (key.startsWith(StateKey.GROUP)) {
+            state.restore(StateCodec.readGroup(json));
         } else if (key.startsWith(StateKey.HISTORY)) {
             state.restore(new AppId(key.substring(StateKey.HISTORY.length())), StateCodec.readHistory(json));
         } else {

@@ -1,7 +1,9 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.Collection;
@@ -59,7 +61,16 @@ public final class TenantView {
         return deployment.steps().stream().allMatch(step -> ownsId(step.appId()));
     }
 
-    private boolean owns(App app) {
+    List<App> apps(GroupPath path) {
+        return state.apps(path).stream().filter(this::owns).toList();
+    }
+
+    /** Returns whether the caller owns a record of the role. Tenants own no record without a role. */
+    boolean owns(Optional<Role> role) {
+        return role.map(caller::owns).orElse(!caller.confined());
+    }
+
+    boolean owns(App app) {
         return caller.owns(app.definition().spec().claim().role());
     }
 }

@@ -11,11 +11,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Chooses who goes first: of the largest group, if the app is spread over groups; those that came least far; then by age. */
+/** Chooses who goes first: those that do not work; of the largest group, if the app is spread over groups; those that came least far; then by age. */
 final class Victims {
     private Victims() {}
 
     static List<Instance> choose(Collection<Instance> instances, int count, AppDefinition app) {
+        if (count <= 0) {
+            return List.of();
+        }
+        var chosen = new ArrayList<>(
+                among(instances.stream().filter(one -> !one.works()).toList(), count, app));
+        chosen.addAll(among(instances.stream().filter(Instance::works).toList(), count - chosen.size(), app));
+        return chosen;
+    }
+
+    private static List<Instance> among(List<Instance> instances, int count, AppDefinition app) {
         var byAge = Comparator.comparing(Instance::stagedAt);
         var order = Comparator.comparing(Instance::condition)
                 .thenComparing(

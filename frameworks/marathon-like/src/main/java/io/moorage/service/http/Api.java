@@ -17,6 +17,7 @@ public final class Api {
     private final TaskRoutes tasks;
     private final QueueRoutes queue;
     private final GroupRoutes groups;
+    private final HistoryRoutes history;
     private final DeploymentRoutes deployments;
     private final InfoRoutes info;
     private final DryRunRoute dryRun;
@@ -27,6 +28,7 @@ public final class Api {
         tasks = new TaskRoutes(engine);
         queue = new QueueRoutes(engine);
         groups = new GroupRoutes(engine);
+        history = new HistoryRoutes(engine);
         deployments = new DeploymentRoutes(engine);
         info = new InfoRoutes(engine, config);
         dryRun = new DryRunRoute(engine);
@@ -47,6 +49,8 @@ public final class Api {
             case "tasks" -> tasks.handleAll(turn, call, rest);
             case "queue" -> queue.handle(turn, call, rest);
             case "groups" -> groups.handle(turn, call, rest);
+            case "history" -> history.history(turn, call, rest);
+            case "rollback" -> history.rollBack(turn, call, rest);
             case "deployments" -> deployments.handle(turn, call, rest);
             case "dry-run" -> rest.isEmpty() ? dryRun.handle(turn, call) : unknown(call);
             case "info" -> rest.isEmpty() && call.method().equals("GET") ? info.info() : unknown(call);

@@ -11,6 +11,7 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Apps as Marathon answered them. No field of ours is among them unless it was asked for: clients in use fail on unknown ones.
@@ -43,14 +44,22 @@ final class AppJson {
                     .ifPresent(exit -> json.set("lastTaskFailure", failure(app, exit)));
         }
         if (embeds(call, "readiness")) {
-            json.putArray("readinessCheckResults");
+            DeploymentJson.readiness(json, engine, app.id());
         }
         if (embeds(call, EXPLAIN)) {
             json.set(
                     EXPLAIN,
                     ExplainJson.write(engine.explain(app, now), engine.state().quarantine()));
+            ProgressJson.explain(json.withObjectProperty(EXPLAIN), engine, app, now);
         }
         return json;
+    }
+
+    /** An earlier version has no status: its ID may belong to another tenant by now. */
+    ObjectNode inGroup(App app, Call call) {
+        return engine.state().app(app.id()).equals(Optional.of(app))
+                ? info(app, call, false)
+                : withVersion(app, AppWriter.write(app.definition()));
     }
 
     /** The answer to a creation: nothing has been started yet. */

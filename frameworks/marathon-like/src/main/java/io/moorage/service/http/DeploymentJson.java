@@ -2,51 +2,68 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.Deployment;
 import io.moorage.service.engine.Deployment.Step;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.model.AppId;
 import io.moorage.service.model.Timestamps;
-import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 
-/** Open deployments as Marathon answered them: one step each, for all its apps go on at once. */
+/** Deployments in Marathon's format. */
 final class DeploymentJson {
     private DeploymentJson() {}
 
-    static Response list(List<Deployment> deployments) {
-        var wrapper = JsonText.object();
-        ArrayNode list = wrapper.putArray("deployments");
-        deployments.forEach(deployment -> write(list.addObject(), deployment));
-        return Answer.json(200, list);
-    }
-
-    private static void write(ObjectNode json, Deployment deployment) {
-        json.put("id", deployment.id());
-        json.put("version", Timestamps.print(deployment.version()));
-        var affected = json.putArray("affectedApps");
-        deployment.steps().forEach(step -> affected.add(step.appId().value()));
-        json.putArray("affectedPods");
+    static ObjectNode write(ServiceEngine engine, Deployment deployment) {
+        var json = JsonText.object().put("id", deployment.id()).put("version", Timestamps.print(deployment.version()));
+        var apps = json.putArray("affectedApps");
+        var pods = json.putArray("affectedPods");
+        deployment
+                .steps()
+                .forEach(step -> (step.pod() ? pods : apps).add(step.appId().value()));
         steps(json, deployment.steps());
         var current = json.putArray("currentActions");
-        for (var step : deployment.steps()) {
-            current.addObject()
-                    .put("action", step.action().name())
-                    .put("app", step.appId().value())
-                    .putArray("readinessCheckResults");
-        }
-        json.put("currentStep", 1);
-        json.put("totalSteps", 1);
+        deployment.current().forEach(step -> readiness(action(current, step), engine, step.appId()));
+        return json.put("currentStep", deployment.stage() + 1)
+                .put("totalSteps", deployment.stages().size());
     }
 
     static void steps(ObjectNode json, List<Step> steps) {
         var list = json.putArray("steps");
-        if (steps.isEmpty()) {
+        for (var stage : Deployment.stages(steps)) {
+            var actions = list.addObject().putArray("actions");
+            stage.forEach(step -> action(actions, step));
+        }
+    }
+
+    private static ObjectNode action(ArrayNode actions, Step step) {
+        return actions.addObject()
+                .put("action", step.actionName())
+                .put(step.pod() ? "pod" : "app", step.appId().value());
+    }
+
+    /** Adds the readiness of an app's new instances. As in Marathon, there are results only during a deployment. */
+    static void readiness(ObjectNode json, ServiceEngine engine, AppId id) {
+        var results = json.putArray("readinessCheckResults");
+        var app = engine.state().app(id);
+        var check = app.flatMap(known -> known.rollout().readiness());
+        if (check.isEmpty() || engine.state().deploymentsOf(id).isEmpty()) {
             return;
         }
-        var actions = list.addObject().putArray("actions");
-        steps.forEach(step -> actions.addObject()
-                .put("action", step.action().name())
-                .put("app", step.appId().value()));
+        for (var instance : engine.state().instances(id)) {
+            if (instance.running() && app.orElseThrow().matches(instance)) {
+                var result = results.addObject()
+                        .put("name", check.get().name())
+                        .put("taskId", instance.taskId().value())
+                        .put("ready", instance.serving().ready());
+                instance.serving()
+                        .lastStatus()
+                        .filter(status -> check.get().preserveLastResponse())
+                        .ifPresent(status -> result.putObject("lastResponse")
+                                .put("status", status)
+                                .put("contentType", "")
+                                .put("body", ""));
+            }
+        }
     }
 }

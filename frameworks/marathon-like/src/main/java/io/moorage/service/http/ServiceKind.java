@@ -2,6 +2,7 @@ package io.moorage.service.http;
 
 import io.moorage.api.TaskState;
 import io.moorage.service.engine.App;
+import io.moorage.service.engine.AppHistory;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppId;
@@ -103,6 +104,12 @@ public final class ServiceKind extends ForwardingKind {
                 && engine.state().deploymentsOf(app.id()).isEmpty()) {
             return workload;
         }
+        var failure = engine.state().history(app.id()).outcome(app.version()).flatMap(AppHistory.Outcome::failure);
+        if (failure.isPresent()
+                && engine.state().deploymentsOf(app.id()).stream()
+                        .anyMatch(open -> open.failure().isPresent())) {
+            return workload.state(Workload.State.FAILED).message(failure.get());
+        }
         var exits = engine.state().history(app.id()).exits().stream()
                 .filter(exit -> exit.version().equals(app.version())
                         && exit.at().plus(EXIT_WINDOW).isAfter(now))
@@ -111,9 +118,8 @@ public final class ServiceKind extends ForwardingKind {
             return workload.state(Workload.State.FAILED)
                     .message(exits.getFirst().sentence());
         }
-        long outdated = instances.stream()
-                .filter(instance -> !instance.configVersion().equals(app.configVersion()))
-                .count();
+        long outdated =
+                instances.stream().filter(instance -> !app.matches(instance)).count();
         return workload.state(instances.isEmpty() ? Workload.State.WAITING : Workload.State.STARTING)
                 .message(outdated == 0 ? "" : outdated + " left to replace");
     }

@@ -49,7 +49,8 @@ public record AppDefinition(
             Optional<Integer> killGracePeriodSeconds,
             UpgradeStrategy upgrade,
             KillSelection killSelection,
-            UnreachableStrategy unreachable) {}
+            UnreachableStrategy unreachable,
+            Rollout rollout) {}
 
     /** Both are shares of the wanted count, from 0 to 1. */
     public record UpgradeStrategy(double minimumHealthCapacity, double maximumOverCapacity) {}

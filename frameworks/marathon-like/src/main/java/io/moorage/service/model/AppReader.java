@@ -68,7 +68,7 @@ public final class AppReader {
                 app.number("maxLaunchDelaySeconds", 300, 0, AppLimits.SECONDS_MAX));
         int instances = app.integer("instances", 1, 0, AppLimits.INSTANCES_MAX);
 
-        var lifecycle = readLifecycle(app);
+        var lifecycle = readLifecycle(app, networking);
         var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var dependencies = app.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX);
         checkWhole(app, spec);
@@ -110,7 +110,7 @@ public final class AppReader {
         return id;
     }
 
-    private static Lifecycle readLifecycle(Cursor app) {
+    private static Lifecycle readLifecycle(Cursor app, Networking networking) {
         var upgrade = app.object("upgradeStrategy");
         return new Lifecycle(
                 app.integer("taskKillGracePeriodSeconds", 0, AppLimits.SECONDS_MAX),
@@ -120,7 +120,8 @@ public final class AppReader {
                         upgrade.map(u -> u.number("maximumOverCapacity", 1, 0, 1))
                                 .orElse(1.0)),
                 app.choice("killSelection", KillSelection.class, KillSelection.YOUNGEST_FIRST),
-                readUnreachable(app));
+                readUnreachable(app),
+                Rollout.read(upgrade, ReadinessCheck.read(app, networking)));
     }
 
     private static UnreachableStrategy readUnreachable(Cursor app) {

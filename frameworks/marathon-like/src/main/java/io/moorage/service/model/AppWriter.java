@@ -117,6 +117,8 @@ public final class AppWriter {
         var upgrade = json.putObject("upgradeStrategy");
         number(upgrade, "minimumHealthCapacity", lifecycle.upgrade().minimumHealthCapacity());
         number(upgrade, "maximumOverCapacity", lifecycle.upgrade().maximumOverCapacity());
+        lifecycle.rollout().write(upgrade);
+        lifecycle.rollout().readiness().ifPresent(check -> check.write(json));
         json.put("killSelection", lifecycle.killSelection().name());
         switch (lifecycle.unreachable()) {
             case UnreachableStrategy.Disabled disabled -> json.put("unreachableStrategy", "disabled");

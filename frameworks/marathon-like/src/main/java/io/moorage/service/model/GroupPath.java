@@ -1,9 +1,12 @@
 package io.moorage.service.model;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
- * Names a group: all apps whose ids begin with its path. It is there while there is one.
+ * Names a group: all apps whose ids begin with its path.
  *
  * @param value as of an {@link AppId}, or a single slash for the group of all apps
  */
@@ -41,7 +44,22 @@ public record GroupPath(String value) {
         return !other.equals(ROOT) && holds(new AppId(other.value));
     }
 
-    private String prefix() {
+    /** Returns the groups that contain an app, from the root downwards. */
+    public static List<GroupPath> above(AppId id) {
+        var groups = new ArrayList<>(List.of(ROOT));
+        while (!groups.getLast().holds(id)) {
+            groups.add(groups.getLast().towards(id));
+        }
+        return groups;
+    }
+
+    /** Returns the view of a map whose keys begin with {@link #prefix}. */
+    public <V> SortedMap<String, V> within(SortedMap<String, V> byPath) {
+        return byPath.subMap(prefix(), prefix() + Character.MAX_VALUE);
+    }
+
+    /** Returns the path with a trailing slash. */
+    public String prefix() {
         return equals(ROOT) ? value : value + "/";
     }
 

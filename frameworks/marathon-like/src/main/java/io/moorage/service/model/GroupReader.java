@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,11 +30,9 @@ public final class GroupReader {
     }
 
     private GroupUpdate readGroup(Cursor group, GroupPath path) {
-        if (group.has("version")) {
-            group.invalidAt("version", "Group versions are not supported. Roll back each app individually.");
-        }
-        if (group.bool("enforceRole", false)) {
-            group.invalidAt("enforceRole", "Enforcing a role on a group is not supported. Set 'role' on each app.");
+        var enforceRole = Optional.of(group.bool("enforceRole", false)).filter(given -> group.has("enforceRole"));
+        if (enforceRole.orElse(false) && !GroupPath.ROOT.isParentOf(path)) {
+            group.invalidAt("enforceRole", "Only a top-level group can enforce a role.");
         }
         return new GroupUpdate(
                 path,
@@ -47,7 +46,22 @@ public final class GroupReader {
                                 .toList()),
                 group.has("scaleBy")
                         ? Optional.of(group.number("scaleBy", 1, 0, AppLimits.SCALE_MAX))
-                        : Optional.empty());
+                        : Optional.empty(),
+                readVersion(group),
+                Optional.of(group.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX))
+                        .filter(given -> group.has("dependencies")),
+                enforceRole);
+    }
+
+    /** Beside a list of members, a version is only a remnant of an earlier response. */
+    private static Optional<Instant> readVersion(Cursor group) {
+        var text = group.text("version", AppLimits.NAME_LENGTH_MAX)
+                .filter(given -> !group.has("apps") && !group.has("groups"));
+        var version = text.flatMap(Timestamps::parse);
+        if (text.isPresent() && version.isEmpty()) {
+            group.invalidAt("version", "Must be a time such as 2027-01-31T22:00:00.000Z.");
+        }
+        return version;
     }
 
     private static Optional<List<Cursor>> list(Cursor group, String name) {
@@ -60,6 +74,9 @@ public final class GroupReader {
         }
         if (group.has("scaleBy")) {
             group.invalidAt("scaleBy", "Scaling a group requires a separate request.");
+        }
+        if (readVersion(group).isPresent()) {
+            group.invalidAt("version", "Rolling back a group requires a separate request.");
         }
         var path = readPath(group, parent);
         if (path.isPresent() && !parent.isParentOf(path.get())) {

@@ -1,5 +1,6 @@
 package io.moorage.service.model;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,12 +11,16 @@ import java.util.stream.Stream;
  * @param apps all that are in it; those in it now stay if absent
  * @param groups all that are right below it; those there now stay if absent
  * @param scaleBy by how much the instances of all its apps are multiplied; then the lists say nothing
+ * @param version the version to return to; then nothing else applies
  */
 public record GroupUpdate(
         GroupPath path,
         Optional<List<AppDefinition>> apps,
         Optional<List<GroupUpdate>> groups,
-        Optional<Double> scaleBy) {
+        Optional<Double> scaleBy,
+        Optional<Instant> version,
+        Optional<List<String>> dependencies,
+        Optional<Boolean> enforceRole) {
     public GroupUpdate {
         apps = apps.map(List::copyOf);
         groups = groups.map(List::copyOf);
@@ -39,5 +44,24 @@ public record GroupUpdate(
         }
         return groups.map(all -> all.stream().anyMatch(group -> group.path.covers(id) && group.keeps(id)))
                 .orElse(true);
+    }
+
+    /** Returns whether an existing group at or below this path may stay. */
+    public boolean keeps(GroupPath other) {
+        return other.equals(path)
+                || groups.map(all -> all.stream()
+                                .anyMatch(
+                                        group -> other.prefix().startsWith(group.path.prefix()) && group.keeps(other)))
+                        .orElse(true);
+    }
+
+    /** Returns this update and those nested in it. */
+    public Stream<GroupUpdate> all() {
+        return Stream.concat(
+                Stream.of(this), groups.stream().flatMap(List::stream).flatMap(GroupUpdate::all));
+    }
+
+    public boolean changesMembers() {
+        return Stream.of(apps, groups, scaleBy, version).anyMatch(Optional::isPresent);
     }
 }

@@ -14,11 +14,8 @@ final class UnsupportedFields {
     private static final Predicate<JsonNode> EMPTY = node -> node.isContainerNode() && node.isEmpty();
 
     private static final Predicate<JsonNode> FALSE = node -> node.isBoolean() && !node.asBoolean();
-    private static final Map<String, Predicate<JsonNode>> HARMLESS = Map.ofEntries(
-            Map.entry("readinessChecks", EMPTY),
-            Map.entry("check", EMPTY),
-            Map.entry("tty", FALSE),
-            Map.entry("resourceLimits", EMPTY));
+    private static final Map<String, Predicate<JsonNode>> HARMLESS =
+            Map.ofEntries(Map.entry("check", EMPTY), Map.entry("tty", FALSE), Map.entry("resourceLimits", EMPTY));
 
     private UnsupportedFields() {}
 

@@ -95,7 +95,7 @@ class AppReaderTest {
                 "'uris':[' ']|422|/fetch(0)/uri",
                 "'gpus':-1|422|/gpus",
                 "'user':'a b'|422|/user",
-                "'readinessChecks':[{}]|422|/readinessChecks"
+                "'readinessChecks':[{}]|422|/readinessChecks(0)/portName"
             })
     void shouldRefuseEachFieldWithItsPath(String field, int status, String path) {
         // when

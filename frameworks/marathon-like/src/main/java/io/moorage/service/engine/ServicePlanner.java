@@ -7,10 +7,10 @@ import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
+import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.Launchable;
-import io.moorage.workload.offer.LeavingAgents;
 import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.task.EventDispatcher;
@@ -18,19 +18,16 @@ import io.moorage.workload.task.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** The end of every turn: what changed is planned again, victims are killed, offers are wanted or not, one timer is set. */
-final class Steering implements EventDispatcher.Planner {
+final class ServicePlanner implements EventDispatcher.Planner {
     static final Duration STAGING_MAX = Duration.ofMinutes(5);
-    /** Instances that one turn ends, for the master takes so much of one and no more. The next turn goes on at once. */
-    static final int STOPS_MAX = 500;
 
     private final ServiceState state;
     private final Reconciliation<Instance> reconciliation;
@@ -38,12 +35,26 @@ final class Steering implements EventDispatcher.Planner {
     private final OfferLedgers<AppId> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
     private final WakeTimer timer = new WakeTimer();
-    private final LeavingAgents agents = new LeavingAgents();
-    private final Set<AppId> complete = new HashSet<>();
-    private Instant wakeAt = Instant.MAX;
-    private int stops;
+    private final Alarms<AppId> reviews = new Alarms<>();
+    private final Evacuations agents;
+    private final Shutdowns shutdowns;
+    private final DeploymentRunner deployments;
+    private final VersionHistory history;
+    /** When the master knew the state of all agents. Until then, a lack of offers means nothing. */
+    private Optional<Instant> recoveredAt = Optional.empty();
+    /** When the app that is being planned must be planned again. */
+    private Instant reviewAt = Instant.MAX;
 
-    Steering(ServiceState state, Reconciliation<Instance> reconciliation, FrameworkInfo framework) {
+    ServicePlanner(
+            ServiceState state,
+            Reconciliation<Instance> reconciliation,
+            FrameworkInfo framework,
+            Shutdowns shutdowns,
+            DeploymentRunner deployments) {
+        this.shutdowns = shutdowns;
+        this.deployments = deployments;
+        agents = new Evacuations(state);
+        history = new VersionHistory(state);
         this.state = state;
         this.reconciliation = reconciliation;
         queue = new LaunchQueue<>(Comparator.naturalOrder(), state::role);
@@ -56,26 +67,30 @@ final class Steering implements EventDispatcher.Planner {
         state.touchAll();
     }
 
-    /** Everything that is due is found again from scratch. */
+    void recovered(Instant now) {
+        recoveredAt = Optional.of(now);
+        state.touchAll();
+    }
+
     @Override
     public void awake(Turn turn) {
-        wakeAt = Instant.MAX;
         timer.fired();
-        state.touchAll();
+        agents.review(turn.now());
+        for (var due = reviews.due(turn.now()); due.isPresent(); due = reviews.due(turn.now())) {
+            reviews.set(due.get(), Optional.empty());
+            state.touch(due.get());
+        }
+        deployments.expire(turn, app -> Diagnosis.cause(app, state, ledger(app.id())));
     }
 
     @Override
     public void asked(Turn turn, List<InverseOffer> offers) {
         agents.asked(turn, offers);
-        var asked = offers.stream().map(InverseOffer::agentId).collect(Collectors.toSet());
-        state.instances().stream()
-                .filter(instance -> asked.contains(instance.agentId()))
-                .forEach(instance -> state.touch(instance.appId()));
     }
 
     @Override
     public void offered(Turn turn, List<Offer> offers) {
-        agents.offered(offers);
+        agents.offered(offers, turn.now());
         queue.ripen(turn.now());
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
@@ -96,24 +111,13 @@ final class Steering implements EventDispatcher.Planner {
         return ledgers.of(id);
     }
 
-    void stop(Turn turn, Instance instance) {
-        if (!instance.stopping()) {
-            state.put(instance.asStopping());
-        }
-        if (reconciliation.subscribed()) {
-            turn.kill(instance);
-        }
-    }
-
     void settle(Turn turn) {
-        stops = 0;
+        shutdowns.beginTurn();
         reconciliation.settle(turn);
-        state.takeTouched().forEach(id -> plan(turn, id));
-        state.takeTouched(); // by the plans themselves, which are stable
-        state.deployments().stream()
-                .filter(d -> d.steps().stream().allMatch(step -> complete.contains(step.appId())))
-                .toList()
-                .forEach(state::remove);
+        for (var ids = state.takeTouched(); !ids.isEmpty(); ids = state.takeTouched()) {
+            ids.forEach(id -> plan(turn, id));
+            state.locking(ids).forEach(deployments::advance);
+        }
         queue.ripen(turn.now());
         if (reconciliation.subscribed()) {
             demand.settle(turn, queue);
@@ -126,40 +130,61 @@ final class Steering implements EventDispatcher.Planner {
         if (state.quarantined(id)) {
             return;
         }
+        var now = turn.now();
         var app = state.app(id);
+        reviewAt = Instant.MAX;
         state.instances(id).forEach(instance -> expire(turn, app, instance));
+        var plan = deployments.plan(id, app.map(known -> planner(known, now)), recoveredAt.isPresent(), now);
+        plan.stop().forEach(instance -> stopAt(turn, instance, now));
+        var launched = state.launchVersion(id).map(App::version);
+        state.launchAs(id, plan.earlier());
+        if (!launched.equals(state.launchVersion(id).map(App::version))) {
+            queue.remove(id); // Offers that were declined for one version may suit the other.
+        }
+        var notBefore = app.flatMap(known -> delay(known, now)).map(LaunchDelay::notBefore);
+        wait(turn, id, plan.launch(), notBefore.orElse(now));
+        evacuate(turn, id, notBefore);
+        wakeAt(plan.reviewAt());
+        app.ifPresent(known -> wakeAt(history.observe(known, now)));
+        reviews.set(id, Optional.of(reviewAt).filter(Instant.MAX::isAfter));
+    }
+
+    private AppPlanner planner(App app, Instant now) {
+        return new AppPlanner(
+                app,
+                state.instances(app.id()),
+                instance -> inactive(app, instance, now),
+                instance -> !instance.unreachable() && agents.leaving(instance.agentId(), now),
+                state.quarantinedInstances(app.id()),
+                recoveredAt.orElse(now),
+                now);
+    }
+
+    /** Stops the instances on draining agents that cannot move, or whose time is up. */
+    private void evacuate(Turn turn, AppId id, Optional<Instant> notBefore) {
         var instances = state.instances(id);
-        if (app.isEmpty()) {
-            stopSome(turn, instances.stream().filter(i -> !i.stopping()).toList());
-            wait(turn, id, 0, turn.now());
-            note(id, instances.isEmpty());
+        var draining = instances.stream()
+                .filter(one -> agents.draining(one) && !one.stopping() && !one.unreachable())
+                .toList();
+        if (draining.isEmpty()) {
             return;
         }
-        var plan = Plan.of(
-                app.get(),
-                instances,
-                instance -> inactive(app.get(), instance, turn.now()),
-                instance -> !instance.unreachable() && agents.leaving(instance.agentId(), turn.now()),
-                state.quarantinedInstances(id));
-        stopSome(turn, plan.stop());
-        wait(
-                turn,
-                id,
-                plan.launch(),
-                delay(app.get(), turn.now()).map(LaunchDelay::notBefore).orElse(turn.now()));
-        note(id, plan.complete());
+        var unplacedSince = ledgers.of(id)
+                .filter(ledger ->
+                        recoveredAt.isPresent() && instances.stream().allMatch(one -> one.works() || one.unreachable()))
+                .flatMap(ledger -> Stream.of(Optional.of(ledger.since()), ledger.lastUsedAt(), notBefore, recoveredAt)
+                        .flatMap(Optional::stream)
+                        .max(Comparator.naturalOrder()));
+        draining.forEach(instance -> stopAt(turn, instance, agents.stopAt(instance, unplacedSince)));
     }
 
-    private void stopSome(Turn turn, List<Instance> instances) {
-        instances.stream().filter(instance -> mayStop(turn)).forEach(instance -> stop(turn, instance));
-    }
-
-    private boolean mayStop(Turn turn) {
-        if (stops == STOPS_MAX) {
-            wakeAt(turn.now());
+    /** Stops an instance if that is due and the batch has room, or else plans its app again then. Returns whether it did. */
+    private boolean stopAt(Turn turn, Instance instance, Instant at) {
+        if (at.isAfter(turn.now()) || shutdowns.exhausted()) {
+            wakeAt(at.isAfter(turn.now()) ? at : turn.now());
             return false;
         }
-        stops++;
+        shutdowns.stop(turn, instance);
         return true;
     }
 
@@ -172,17 +197,9 @@ final class Steering implements EventDispatcher.Planner {
         }
     }
 
-    private void note(AppId id, boolean isComplete) {
-        if (isComplete) {
-            complete.add(id);
-        } else {
-            complete.remove(id);
-        }
-    }
-
     /** Forgets what was unreachable for too long, ends what stages for too long, and notes when either will be. */
     private void expire(Turn turn, Optional<App> app, Instance instance) {
-        if (!reconciliation.settled(instance)) {
+        if (stopAt(turn, instance, shutdowns.killAt(instance, turn.now())) || !reconciliation.settled(instance)) {
             return;
         }
         if (instance.unreachable()) {
@@ -199,19 +216,13 @@ final class Steering implements EventDispatcher.Planner {
                 }
             }
         } else if (instance.condition() == Instance.Condition.STAGING && !instance.stopping()) {
-            var late = instance.stagedAt().plus(STAGING_MAX);
-            if (turn.now().isBefore(late)) {
-                wakeAt(late);
-            } else {
-                stopSome(turn, List.of(instance));
-            }
+            stopAt(turn, instance, instance.stagedAt().plus(STAGING_MAX));
         }
     }
 
     /** The intent to kill is the master's from now on; should the task come back without it, no record wants it. */
     private void forget(Turn turn, Instance instance) {
-        if (mayStop(turn)) {
-            stop(turn, instance);
+        if (stopAt(turn, instance, turn.now())) {
             state.remove(instance);
         }
     }
@@ -239,16 +250,21 @@ final class Steering implements EventDispatcher.Planner {
     }
 
     private void wakeAt(Instant at) {
-        if (at.isBefore(wakeAt)) {
-            wakeAt = at;
+        if (at.isBefore(reviewAt)) {
+            reviewAt = at;
         }
     }
 
     private void setTimer(Turn turn) {
-        wakeAt(reconciliation.wakeAt(turn.now()));
-        queue.nextReady().ifPresent(this::wakeAt);
-        demand.nextRevival().ifPresent(this::wakeAt);
-        agents.nextChange(turn.now()).ifPresent(this::wakeAt);
-        timer.wakeAt(turn, wakeAt);
+        timer.wakeAt(
+                turn,
+                Stream.of(
+                                reviews.first(),
+                                deployments.nextDeadline(),
+                                queue.nextReady(),
+                                demand.nextRevival(),
+                                agents.nextChange(turn.now()))
+                        .flatMap(Optional::stream)
+                        .reduce(reconciliation.wakeAt(turn.now()), BinaryOperator.minBy(Comparator.naturalOrder())));
     }
 }

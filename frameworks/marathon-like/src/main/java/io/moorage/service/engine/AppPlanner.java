@@ -1,0 +1,201 @@
+package io.moorage.service.engine;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+
+/** Derives an app's {@link Plan} from its definition and instances alone, so that it continues after any restart. */
+final class AppPlanner {
+    /** Guards the products below against 0.1 * 30 being a little more than 3. */
+    private static final double ROUNDING = 1e-9;
+    /** While both canaries and old instances are missing, they take turns, so that neither can starve the other. */
+    private static final int ALTERNATE_SECONDS = 5;
+
+    private final App app;
+    private final List<Instance> live;
+    private final List<Instance> counted;
+    private final Predicate<Instance> leaving;
+    private final Instant now;
+    private final Instant observedSince;
+    private final int wanted;
+    private final int stopping;
+    private final int hidden;
+    private final List<Instance> stop = new ArrayList<>();
+    private Instant reviewAt = Instant.MAX;
+
+    /**
+     * Creates a planner for one plan.
+     *
+     * @param inactive whether an instance has been unreachable for so long that it no longer counts
+     * @param leaving whether an instance must move to another agent
+     * @param hidden the number of instances that may be running but whose records cannot be read
+     * @param observedSince since when exits are reported; an instance may have exited unnoticed before
+     */
+    AppPlanner(
+            App app,
+            List<Instance> instances,
+            Predicate<Instance> inactive,
+            Predicate<Instance> leaving,
+            int hidden,
+            Instant observedSince,
+            Instant now) {
+        this.observedSince = observedSince;
+        this.app = app;
+        this.leaving = leaving;
+        this.hidden = hidden;
+        this.now = now;
+        wanted = app.definition().instances();
+        live = select(instances, instance -> !instance.stopping());
+        counted = select(live, inactive.negate());
+        stopping = select(instances, instance -> instance.stopping() && !instance.unreachable())
+                .size();
+    }
+
+    /** Scales the app and replaces outdated instances. */
+    Plan rolling() {
+        if (wanted == 0) {
+            stop.addAll(live);
+            return plan(0, Optional.empty(), 0, live.isEmpty() && stopping == 0);
+        }
+        int missing = converge(counted, app::matches, wanted);
+        boolean updated = counted.stream().allMatch(app::matches);
+        // Moving instances do not delay completion, because there may be no room elsewhere.
+        boolean complete = updated
+                && stop.isEmpty()
+                && stopping == 0
+                && select(counted, this::available).size() >= wanted;
+        return plan(
+                Math.min(missing, room(updated && !moving() ? wanted : ceiling(wanted))),
+                Optional.empty(),
+                wanted,
+                complete);
+    }
+
+    /** Keeps the earlier version running, if there is one, while the app waits for its dependencies. */
+    Plan waiting(Optional<App> earlier) {
+        int count = earlier.map(version -> version.definition().instances()).orElse(0);
+        int missing = maintain(counted, count);
+        return plan(Math.min(missing, room(moving() ? ceiling(count) : count)), earlier, wanted, false);
+    }
+
+    /** Replaces nothing, and makes up for lost capacity with the earlier version. */
+    Plan halted(Optional<App> earlier, boolean canary) {
+        if ((counted.stream().allMatch(app::matches) && !canary) || wanted == 0) {
+            return rolling();
+        }
+        var serving = select(counted, instance -> !app.matches(instance) || (!canary && instance.works()));
+        int launch = Math.min(maintain(serving, wanted), room(canary ? canaryCeiling() : ceiling(wanted)));
+        return plan(launch, earlier, canary ? canaries() : wanted, false);
+    }
+
+    /** Runs the canaries in addition to a full set of old instances. */
+    Plan canary(Optional<App> earlier) {
+        if (wanted == 0) {
+            return rolling();
+        }
+        int newMissing = maintain(select(counted, app::matches), canaries());
+        var old = select(counted, instance -> !app.matches(instance));
+        // The canaries of an overridden deployment go first.
+        Predicate<Instance> proven =
+                instance -> earlier.map(version -> version.matches(instance)).orElse(true);
+        int oldMissing = converge(old, select(old, proven).size() >= wanted ? proven : instance -> true, wanted);
+        boolean restore = oldMissing > 0 && earlier.isPresent();
+        if (restore && newMissing > 0) {
+            long slot = now.getEpochSecond() / ALTERNATE_SECONDS;
+            reviewAt = Instant.ofEpochSecond((slot + 1) * ALTERNATE_SECONDS);
+            restore = slot % 2 == 0;
+        }
+        int launch = Math.min(restore ? oldMissing : newMissing, room(canaryCeiling()));
+        return plan(launch, restore ? earlier : Optional.empty(), canaries(), false);
+    }
+
+    /** Stops the surplus and the replaceable instances of a set. Returns how many instances it lacks. */
+    private int converge(List<Instance> members, Predicate<Instance> upToDate, int count) {
+        var stays = upToDate.and(leaving.negate());
+        var current = select(members, stays);
+        stop.addAll(Victims.choose(current, current.size() - count, app.definition()));
+        int floor = members.stream().allMatch(upToDate) ? floorOfMove(count) : floor(count);
+        replace(select(members, stays.negate()), current, floor);
+        return count - current.size();
+    }
+
+    /** Stops only instances that have moved. Returns how many instances the set lacks. */
+    private int maintain(List<Instance> members, int count) {
+        var current = select(members, leaving.negate());
+        replace(select(members, leaving), current, floorOfMove(count));
+        return count - current.size();
+    }
+
+    /** Stops the old instances that do not work, and as many others as the floor allows. */
+    private void replace(List<Instance> old, List<Instance> current, int floor) {
+        var working = select(old, Instance::works);
+        stop.addAll(select(old, instance -> !instance.works()));
+        int spare = working.size() + select(current, this::available).size() - floor;
+        var unproven = select(working, instance -> !available(instance));
+        stop.addAll(Victims.choose(unproven, spare, app.definition()));
+        stop.addAll(Victims.choose(select(working, this::available), spare - unproven.size(), app.definition()));
+    }
+
+    private Plan plan(int launch, Optional<App> earlier, int goal, boolean complete) {
+        var next = counted.stream()
+                .filter(instance -> instance.works() && !available(instance))
+                .map(this::availableAt)
+                .reduce(reviewAt, BinaryOperator.minBy(Comparator.naturalOrder()));
+        int available = select(counted, instance -> app.matches(instance) && available(instance))
+                .size();
+        return new Plan(stop, Math.max(0, launch), earlier, available, goal, complete, next);
+    }
+
+    private boolean available(Instance instance) {
+        return instance.works()
+                && (app.rollout().minHealthySeconds() == 0
+                        || !availableAt(instance).isAfter(now));
+    }
+
+    private Instant availableAt(Instance instance) {
+        int seconds = app.rollout().minHealthySeconds();
+        return Collections.max(List.of(instance.stableAt(seconds), observedSince.plusSeconds(seconds)));
+    }
+
+    private boolean moving() {
+        return counted.stream().anyMatch(leaving);
+    }
+
+    /** Stopping instances keep their place until they are gone, so that two of a singleton never run together. */
+    private int room(int ceiling) {
+        return ceiling - counted.size() - stopping - hidden;
+    }
+
+    private int canaries() {
+        return Math.min(wanted, app.rollout().canaries());
+    }
+
+    private int canaryCeiling() {
+        return (moving() ? ceiling(wanted) : wanted) + canaries();
+    }
+
+    private int floor(int count) {
+        return (int) Math.ceil(count * app.definition().lifecycle().upgrade().minimumHealthCapacity() - ROUNDING);
+    }
+
+    /** A move keeps the full capacity, unless the strategy allows no additional instance. */
+    private int floorOfMove(int count) {
+        return ceiling(count) > count ? count : floor(count);
+    }
+
+    /** If the strategy allows neither more nor fewer instances, one more is allowed, or nothing could be replaced. */
+    private int ceiling(int count) {
+        double share = 1 + app.definition().lifecycle().upgrade().maximumOverCapacity();
+        int most = (int) Math.floor(count * share + ROUNDING);
+        return floor(count) == most ? most + 1 : most;
+    }
+
+    private static List<Instance> select(List<Instance> instances, Predicate<Instance> test) {
+        return instances.stream().filter(test).toList();
+    }
+}

@@ -1,0 +1,111 @@
+package io.moorage.service.engine;
+
+import io.moorage.service.engine.Commands.Change;
+import io.moorage.service.engine.Deployment.Action;
+import io.moorage.service.engine.Deployment.Step;
+import io.moorage.service.model.Refusal;
+import io.moorage.service.model.Refusal.Kind;
+import io.moorage.service.model.Result;
+import io.moorage.workload.Turn;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The commands that control open deployments and roll apps back. */
+public final class DeploymentCommands {
+    private final ServiceState state;
+    private final DeploymentRunner runner;
+    private final VersionHistory history;
+
+    DeploymentCommands(ServiceState state, DeploymentRunner runner) {
+        this.state = state;
+        this.runner = runner;
+        history = new VersionHistory(state);
+    }
+
+    /** Deletes the record of a deployment. Its apps continue towards their newest definitions. */
+    public Result<Deployment> cancel(Turn turn, String id) {
+        return with(turn, id, deployment -> {
+            state.cancel(deployment);
+            return new Result.Ok<>(deployment);
+        });
+    }
+
+    public Result<Deployment> pause(Turn turn, String id) {
+        return with(turn, id, deployment -> store(deployment.with(true, deployment.failure())));
+    }
+
+    /** Continues a paused or failed deployment with a new progress deadline. */
+    public Result<Deployment> resume(Turn turn, String id) {
+        return with(turn, id, deployment -> new Result.Ok<>(runner.resume(deployment)));
+    }
+
+    public Result<Deployment> promote(Turn turn, String id, boolean force) {
+        return with(turn, id, deployment -> {
+            var canaries = deployment.current().stream().filter(Step::canary).toList();
+            if (canaries.isEmpty()) {
+                return refuse(Kind.LOCKED, "Deployment '%s' has no canaries to promote.".formatted(id));
+            }
+            for (var step : canaries) {
+                var progress = runner.progress(step.appId());
+                if (!force && !progress.reached()) {
+                    return refuse(
+                            Kind.LOCKED,
+                            "Only %d of %d canaries of '%s' are available."
+                                    .formatted(progress.available(), progress.goal(), step.appId()));
+                }
+            }
+            return new Result.Ok<>(runner.resume(deployment.promoted(canaries)));
+        });
+    }
+
+    /** Returns the apps and groups of a deployment to their state before it. */
+    public Result<Change> revert(Turn turn, String id) {
+        return with(turn, id, deployment -> {
+            var changes = new JointChange(state, turn).asRollback();
+            runner.restoreGroups(deployment, changes);
+            for (var step : deployment.steps()) {
+                var before = runner.before(deployment, step).filter(new TenantView(state, turn)::owns);
+                if (step.action() == Action.StartApplication) {
+                    changes.remove(step.appId());
+                } else if (before.isEmpty()) {
+                    return refuse(
+                            Kind.INVALID,
+                            "The previous version of app '%s' is no longer available. Submit its definition again."
+                                    .formatted(step.appId()));
+                } else {
+                    changes.want(before.get().definition());
+                }
+            }
+            return runner.replace(deployment, changes);
+        });
+    }
+
+    /** Returns the version that {@link #rollBack} chooses by default. */
+    public Optional<App> rollbackTarget(Turn turn, App app) {
+        return history.rollbackTarget(app).filter(new TenantView(state, turn)::owns);
+    }
+
+    /** Restores the configuration of an earlier version, overriding any open deployment. The instance count stays. */
+    public Result<Change> rollBack(Turn turn, App app, App target) {
+        return new JointChange(state, turn)
+                .asRollback()
+                .want(target.definition().withInstances(app.definition().instances()))
+                .apply(true);
+    }
+
+    private Result<Deployment> store(Deployment deployment) {
+        state.put(deployment);
+        return new Result.Ok<>(deployment);
+    }
+
+    private <T> Result<T> with(Turn turn, String id, Function<Deployment, Result<T>> command) {
+        return new TenantView(state, turn)
+                .deployment(id)
+                .map(command)
+                .orElseGet(() -> refuse(Kind.NOT_FOUND, "DeploymentPlan %.60s does not exist".formatted(id)));
+    }
+
+    private static <T> Result<T> refuse(Kind kind, String message) {
+        return new Result.Refused<>(Refusal.of(kind, message));
+    }
+}

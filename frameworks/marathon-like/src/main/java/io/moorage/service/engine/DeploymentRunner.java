@@ -1,0 +1,214 @@
+package io.moorage.service.engine;
+
+import io.moorage.service.engine.Commands.Change;
+import io.moorage.service.engine.Deployment.Action;
+import io.moorage.service.engine.Deployment.Step;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppId;
+import io.moorage.service.model.GroupPath;
+import io.moorage.service.model.Result;
+import io.moorage.service.model.Rollout;
+import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Alarms;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Moves deployments through their stages and enforces their progress deadlines. Progress is not stored, so a deadline
+ * starts again after a failover and an outage of the masters causes no rollback.
+ */
+final class DeploymentRunner {
+    private final ServiceState state;
+    private final VersionHistory history;
+    private final Map<AppId, Tracked> tracked = new HashMap<>();
+    private final Alarms<AppId> deadlines = new Alarms<>();
+
+    /** The progress of an app, and the decoded version that serves while its step is on hold. */
+    private record Tracked(String deploymentId, Optional<App> serving, Progress progress) {}
+
+    DeploymentRunner(ServiceState state) {
+        this.state = state;
+        history = new VersionHistory(state);
+    }
+
+    Progress progress(AppId id) {
+        return Optional.ofNullable(tracked.get(id)).map(Tracked::progress).orElse(Progress.NONE);
+    }
+
+    /** Plans an app as far as its deployment allows, and records its progress. */
+    Plan plan(AppId id, Optional<AppPlanner> planner, boolean recovered, Instant now) {
+        var deployment = state.deploymentOf(id).orElse(null);
+        if (deployment == null) {
+            tracked.remove(id);
+            deadlines.set(id, Optional.empty());
+            return planner.map(AppPlanner::rolling).orElseGet(() -> Plan.removal(state.instances(id)));
+        }
+        var step = deployment.step(id);
+        var known = Optional.ofNullable(tracked.get(id))
+                .filter(earlier -> earlier.deploymentId.equals(deployment.id()))
+                .orElseGet(() -> new Tracked(deployment.id(), serving(step), Progress.NONE));
+        var plan = planner.map(app -> plan(app, deployment, step, known.serving))
+                .orElseGet(() -> Plan.removal(state.instances(id)));
+        int seconds = recovered && step.stage() == deployment.stage() && !deployment.halted()
+                ? rollout(id).progressDeadlineSeconds()
+                : 0;
+        var progress = known.progress.after(plan, seconds, now);
+        tracked.put(id, new Tracked(deployment.id(), known.serving, progress));
+        deadlines.set(id, progress.deadline());
+        return plan;
+    }
+
+    private static Plan plan(AppPlanner app, Deployment deployment, Step step, Optional<App> serving) {
+        if (step.stage() > deployment.stage()) {
+            return app.waiting(serving);
+        }
+        if (step.stage() == deployment.stage() && deployment.halted() && step.action() == Action.RestartApplication) {
+            return app.halted(serving, step.canary());
+        }
+        return step.canary() ? app.canary(serving) : app.rolling();
+    }
+
+    /** Returns the version before the step, or the last healthy one if that still has instances. */
+    private Optional<App> serving(Step step) {
+        if (step.action() == Action.StartApplication) {
+            return Optional.empty();
+        }
+        var before = history.before(step);
+        return history.lastHealthy(step.appId())
+                .filter(healthy -> !before.map(App::configVersion).equals(Optional.of(healthy.configVersion()))
+                        && state.instances(step.appId()).stream().anyMatch(healthy::matches))
+                .or(() -> before);
+    }
+
+    /** Promotes canaries, starts the next stage or completes the deployment, if that is due. */
+    void advance(Deployment deployment) {
+        if (deployment.paused()) {
+            return;
+        }
+        var current = deployment.current();
+        var proven = current.stream()
+                .filter(step -> step.canary()
+                        && rollout(step.appId()).autoPromote()
+                        && progress(step.appId()).reached())
+                .toList();
+        if (!proven.isEmpty() && !deployment.halted()) {
+            state.put(deployment.promoted(proven));
+        } else if (current.stream().allMatch(step -> progress(step.appId()).complete())) {
+            finishStage(deployment.halted() ? resume(deployment) : deployment);
+        }
+    }
+
+    private void finishStage(Deployment deployment) {
+        state.listeners().forEach(listener -> listener.stepFinished(deployment, true));
+        var next = deployment.inNextStage();
+        if (next.current().isEmpty()) {
+            state.listeners().forEach(listener -> listener.deploymentFinished(deployment, true));
+            state.remove(deployment);
+        } else {
+            state.put(next);
+            resetDelays(next);
+            state.listeners().forEach(listener -> listener.stepStarted(next));
+        }
+    }
+
+    Deployment resume(Deployment deployment) {
+        var resumed = deployment.with(false, Optional.empty());
+        if (deployment.failure().isPresent()) {
+            state.start(resumed);
+        } else {
+            state.put(resumed);
+        }
+        resetDelays(resumed);
+        return resumed;
+    }
+
+    private void resetDelays(Deployment deployment) {
+        deployment.current().stream()
+                .map(Step::appId)
+                .filter(id -> state.history(id).delay().isPresent())
+                .forEach(id -> state.put(id, state.history(id).with(Optional.empty())));
+    }
+
+    Optional<Instant> nextDeadline() {
+        return deadlines.first();
+    }
+
+    /** Fails at most one overdue deployment, because its rollback may fill the batch. */
+    void expire(Turn turn, Function<App, String> cause) {
+        deadlines.due(turn.now()).flatMap(state::app).ifPresent(app -> {
+            var deployment = state.deploymentOf(app.id()).orElseThrow();
+            var failure = Optional.of("'%s' made no progress for %d s. %.1000s"
+                    .formatted(app.id(), app.rollout().progressDeadlineSeconds(), cause.apply(app)));
+            var failed = deployment.with(false, failure);
+            state.notifyFailed(deployment);
+            state.put(failed);
+            state.put(app.id(), state.history(app.id()).with(new AppHistory.Outcome(app.version(), failure)));
+            if (app.rollout().autoRollback()
+                    && !deployment.rollback()
+                    && history.lastHealthy(app.id()).isPresent()) {
+                rollBack(turn, failed);
+            }
+        });
+    }
+
+    /** New apps that have started are kept, because they may hold data. */
+    private void rollBack(Turn turn, Deployment failed) {
+        var changes = new JointChange(state, turn).asRollback();
+        restoreGroups(failed, changes);
+        for (var step : failed.steps()) {
+            if (step.action() != Action.StartApplication) {
+                before(failed, step).map(before -> lastHealthy(step, before)).ifPresent(changes::want);
+            } else if (step.stage() > failed.stage()) {
+                changes.remove(step.appId());
+            }
+        }
+        if (replace(failed, changes) instanceof Result.Refused<Change>(var refusal)) {
+            state.put(
+                    failed.with(false, failed.failure().map(text -> text + " Cannot roll back: " + refusal.message())));
+        }
+    }
+
+    private AppDefinition lastHealthy(Step step, App before) {
+        var healthy = step.action() == Action.RestartApplication
+                ? history.lastHealthy(step.appId()).orElse(before)
+                : before;
+        return healthy.definition().withInstances(before.definition().instances());
+    }
+
+    Optional<App> before(Deployment deployment, Step step) {
+        return history.before(step)
+                .or(() -> state.changes().at(deployment.version()).stream()
+                        .filter(entry -> entry.path().equals(step.appId().value()))
+                        .findFirst()
+                        .flatMap(entry -> state.changes().before(entry, StateCodec::readApp)));
+    }
+
+    void restoreGroups(Deployment deployment, JointChange changes) {
+        for (var entry : state.changes().at(deployment.version())) {
+            if (entry.ofGroup()) {
+                var path = GroupPath.ROOT.resolve(entry.path()).orElseThrow();
+                state.changes()
+                        .before(entry, StateCodec::readGroup)
+                        .ifPresentOrElse(
+                                group -> changes.wantGroup(path, group.dependencies(), group.enforceRole()),
+                                () -> changes.removeGroup(path));
+            }
+        }
+    }
+
+    /** Applies the changes and cancels the deployment, even if they turn out to be empty. */
+    Result<Change> replace(Deployment deployment, JointChange changes) {
+        var result = changes.apply(true);
+        if (result instanceof Result.Ok<Change>) {
+            state.deployment(deployment.id()).ifPresent(state::cancel);
+        }
+        return result;
+    }
+
+    private Rollout rollout(AppId id) {
+        return state.app(id).map(App::rollout).orElse(Rollout.NONE);
+    }
+}

@@ -1,0 +1,98 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Filters;
+import io.moorage.api.InverseOffer;
+import io.moorage.api.Offer;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.workload.Turn;
+import io.moorage.workload.offer.LeavingAgents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The agents that instances must leave, because of scheduled maintenance or a drain. */
+final class Evacuations {
+    /** How long a replacement may find no agent before its predecessor stops delaying a drain. */
+    static final Duration PLACEMENT_WAIT = Duration.ofSeconds(5);
+    /** The time that discovery gets to drop an instance before a drain's deadline, in addition to the shutdown delay. */
+    static final Duration WITHDRAWAL = Duration.ofSeconds(2);
+    /** Drains are not stored, so a restarted plugin must be asked again soon. */
+    private static final Filters ASK_AGAIN = new Filters(Duration.ofSeconds(2));
+
+    private final ServiceState state;
+    private final LeavingAgents maintenance = new LeavingAgents();
+    private final Map<AgentId, Instant> drains = new HashMap<>();
+    /** Whether each agent that the master asked about was being left when its apps were last planned. */
+    private final Map<AgentId, Boolean> planned = new HashMap<>();
+
+    Evacuations(ServiceState state) {
+        this.state = state;
+    }
+
+    void asked(Turn turn, List<InverseOffer> offers) {
+        for (var offer : offers) {
+            if (offer.drainDeadline().isPresent()) {
+                drains.put(offer.agentId(), offer.drainDeadline().get());
+                // Declining lets the agent proceed, and limit the grace periods of the kills.
+                boolean done = state.tracker().on(offer.agentId()).stream()
+                        .allMatch(one -> one.serving().killed());
+                turn.call(
+                        done
+                                ? new SchedulerCall.DeclineInverseOffers(List.of(offer.id()), ASK_AGAIN)
+                                : new SchedulerCall.AcceptInverseOffers(List.of(offer.id()), ASK_AGAIN));
+            } else {
+                maintenance.asked(turn, List.of(offer));
+            }
+            replan(offer.agentId(), turn.now());
+        }
+    }
+
+    void offered(List<Offer> offers, Instant now) {
+        maintenance.offered(offers);
+        offers.forEach(offer -> drains.remove(offer.agentId()));
+        review(now);
+    }
+
+    /** Replans the apps on agents whose state has changed. */
+    void review(Instant now) {
+        planned.keySet().retainAll(state.tracker().agents());
+        drains.keySet().retainAll(planned.keySet());
+        planned.entrySet().stream()
+                .filter(agent -> agent.getValue() != leaving(agent.getKey(), now))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(agent -> replan(agent, now));
+    }
+
+    private void replan(AgentId agent, Instant now) {
+        planned.put(agent, leaving(agent, now));
+        state.tracker().on(agent).forEach(instance -> state.touch(instance.appId()));
+    }
+
+    boolean leaving(AgentId agent, Instant now) {
+        return drains.containsKey(agent) || maintenance.leaving(agent, now);
+    }
+
+    boolean draining(Instance instance) {
+        return drains.containsKey(instance.agentId());
+    }
+
+    /** Returns when an instance on a draining agent stops even without a replacement. */
+    Instant stopAt(Instance instance, Optional<Instant> unplacedSince) {
+        var latest = drains.getOrDefault(instance.agentId(), Instant.MAX)
+                .minus(WITHDRAWAL)
+                .minusSeconds(instance.serving().shutdownDelaySeconds());
+        return unplacedSince
+                .map(since -> since.plus(PLACEMENT_WAIT))
+                .filter(latest::isAfter)
+                .orElse(latest);
+    }
+
+    Optional<Instant> nextChange(Instant now) {
+        return maintenance.nextChange(now);
+    }
+}

@@ -1,0 +1,108 @@
+package io.moorage.service.engine;
+
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Records which versions of an app became healthy, and finds versions to return to. */
+record VersionHistory(ServiceState state) {
+    /** How long all instances must work, at least, for their version to count as healthy. */
+    static final int HEALTHY_AFTER_SECONDS = 10;
+
+    /** Records the version as healthy if that is due. Returns when to call again, or {@link Instant#MAX}. */
+    Instant observe(App app, Instant now) {
+        return observe(app, Math.max(HEALTHY_AFTER_SECONDS, app.rollout().minHealthySeconds()), now);
+    }
+
+    /** A version that is replaced sooner is healthy if all of its instances are available and none has exited. */
+    void beforeChange(App app, Instant now) {
+        if (state.history(app.id()).exits().stream()
+                .allMatch(exit -> exit.version().isBefore(app.configVersion()))) {
+            observe(app, app.rollout().minHealthySeconds(), now);
+        }
+    }
+
+    private Instant observe(App app, int seconds, Instant now) {
+        var history = state.history(app.id());
+        if (history.lastHealthy().equals(Optional.of(app.version()))
+                || app.definition().instances() == 0
+                || state.deploymentOf(app.id())
+                        .filter(open -> open.step(app.id()).action() != Deployment.Action.ScaleApplication)
+                        .isPresent()) {
+            return Instant.MAX;
+        }
+        var working = state.instances(app.id()).stream()
+                .filter(instance -> app.matches(instance) && instance.works())
+                .toList();
+        if (working.size() < app.definition().instances()) {
+            return Instant.MAX;
+        }
+        var due = Collections.max(
+                working.stream().map(instance -> instance.stableAt(seconds)).toList());
+        if (due.isAfter(now)) {
+            return due;
+        }
+        state.put(app.id(), history.with(new AppHistory.Outcome(app.version(), Optional.empty())));
+        return Instant.MAX;
+    }
+
+    Optional<App> lastHealthy(AppId id) {
+        return state.history(id).lastHealthy().flatMap(version -> state.version(id, version));
+    }
+
+    /** Returns the version that a step replaces. The first release did not store it. */
+    Optional<App> before(Deployment.Step step) {
+        return step.from()
+                .or(() ->
+                        state.versions(step.appId()).reversed().stream().skip(1).findFirst())
+                .flatMap(version -> state.version(step.appId(), version));
+    }
+
+    /** Returns the newest earlier configuration that was healthy, or else the newest that is not known to have failed. */
+    Optional<App> rollbackTarget(App app) {
+        var history = state.history(app.id());
+        var untried = state.versions(app.id()).reversed().stream()
+                .filter(version -> history.outcome(version).isEmpty());
+        boolean restarting = !state.instances(app.id()).stream().allMatch(app::matches);
+        return Stream.concat(history.healthy(), untried)
+                .flatMap(version -> state.version(app.id(), version).stream())
+                .filter(earlier -> earlier.definition().differsBeyondCount(app.definition())
+                        || (restarting && !earlier.configVersion().equals(app.configVersion())))
+                .findFirst();
+    }
+
+    /** Returns the configuration versions of the live instances that already have the given configuration. */
+    List<Instant> runningConfigs(AppDefinition wanted) {
+        var unknown = state.instances(wanted.id()).stream()
+                .filter(instance -> !instance.stopping())
+                .map(Instance::configVersion)
+                .collect(Collectors.toCollection(HashSet::new));
+        var same = new ArrayList<Instant>();
+        for (var versions = state.versions(wanted.id()).reversed().iterator();
+                versions.hasNext() && !unknown.isEmpty(); ) {
+            state.version(wanted.id(), versions.next())
+                    .ifPresent(app -> configs(app).forEach(config -> {
+                        if (unknown.remove(config) && !wanted.differsBeyondCount(app.definition())) {
+                            same.add(config);
+                        }
+                    }));
+        }
+        return same;
+    }
+
+    boolean includesHealthy(AppId id, List<Instant> configs) {
+        return !configs.isEmpty()
+                && lastHealthy(id).stream().flatMap(VersionHistory::configs).anyMatch(configs::contains);
+    }
+
+    private static Stream<Instant> configs(App app) {
+        return Stream.concat(Stream.of(app.configVersion()), app.sameConfigs().stream());
+    }
+}
