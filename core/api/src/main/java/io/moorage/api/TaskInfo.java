@@ -42,7 +42,8 @@ public record TaskInfo(
         @Requires("task-groups") List<SharedDirectory> sharedDirectories,
         @Requires("exec") Optional<TerminalSize> terminal,
         @Requires("secrets") SortedMap<String, SecretReference> secretFiles,
-        @Requires("secrets") Optional<SecretReference> pullSecret) {
+        @Requires("secrets") Optional<SecretReference> pullSecret,
+        @Requires("task-files") Optional<TaskFiles> files) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -65,6 +66,7 @@ public record TaskInfo(
                 ? Collections.emptySortedMap()
                 : Collections.unmodifiableSortedMap(new TreeMap<>(secretFiles));
         pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
+        files = files == null ? Optional.empty() : files;
     }
 
     /** Creates a command task with at most one health check. Use {@link #toBuilder} for copies. */
@@ -104,6 +106,7 @@ public record TaskInfo(
                 List.of(),
                 Optional.empty(),
                 Collections.emptySortedMap(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -29,6 +29,7 @@ public final class TaskInfoBuilder {
     private List<TaskId> group;
     private List<SharedDirectory> sharedDirectories;
     private Optional<TerminalSize> terminal;
+    private Optional<TaskFiles> files;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -53,6 +54,7 @@ public final class TaskInfoBuilder {
         group = task.group();
         sharedDirectories = task.sharedDirectories();
         terminal = task.terminal();
+        files = task.files();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -169,6 +171,12 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /** Sets the files that the task receives from earlier tasks and keeps for later ones. */
+    public TaskInfoBuilder files(Optional<TaskFiles> value) {
+        files = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -192,6 +200,7 @@ public final class TaskInfoBuilder {
                 sharedDirectories,
                 terminal,
                 secretFiles,
-                pullSecret);
+                pullSecret,
+                files);
     }
 }

@@ -24,11 +24,20 @@ public final class Capabilities {
             "restore",
             "networks",
             "secrets",
+            "task-files",
             "task-groups"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT = sorted(Set.of(
-            ADVERTISED, "exec", "executors", "health-checks", "networks", "process-volumes", "secrets", "task-groups"));
+            ADVERTISED,
+            "exec",
+            "executors",
+            "health-checks",
+            "networks",
+            "process-volumes",
+            "secrets",
+            "task-files",
+            "task-groups"));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

@@ -183,4 +183,23 @@ public sealed interface ToAgent extends LinkMessage {
             values = List.copyOf(values);
         }
     }
+
+    /** The response to {@link ToMaster.ReadInput}. The data is empty at the end of the input. */
+    @TypeName("InputData")
+    @Requires("task-files")
+    record InputData(long requestId, Availability availability, Blob data) implements ToAgent {
+        /** Whether the input could be read. */
+        public enum Availability {
+            READ,
+            RETRY,
+            LOST
+        }
+
+        /** Converts the response of the agent that has the input. */
+        public static InputData of(long requestId, ToMaster.FileContent content) {
+            var failure =
+                    content.error().startsWith(ToMaster.FileContent.BUSY) ? Availability.RETRY : Availability.LOST;
+            return new InputData(requestId, content.error().isEmpty() ? Availability.READ : failure, content.data());
+        }
+    }
 }

@@ -146,7 +146,10 @@ public sealed interface ToMaster extends LinkMessage {
      * @param error empty, or the sentence that says why there is no data
      */
     @TypeName("FileContent")
-    record FileContent(long requestId, long offset, long size, Blob data, String error) implements ToMaster {}
+    record FileContent(long requestId, long offset, long size, Blob data, String error) implements ToMaster {
+        /** The start of the error of an agent that is too busy to read the file. */
+        public static final String BUSY = "Too many concurrent file reads";
+    }
 
     /** Answers {@link ToAgent.BrowseFiles}. */
     @TypeName("FileListing")
@@ -183,4 +186,9 @@ public sealed interface ToMaster extends LinkMessage {
             references = List.copyOf(references);
         }
     }
+
+    /** Requests a part of an input of a starting task. {@code input} is a position in the task's list of inputs. */
+    @TypeName("ReadInput")
+    @Requires("task-files")
+    record ReadInput(long requestId, TaskKey task, int input, long offset) implements ToMaster {}
 }

@@ -124,6 +124,7 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> {}
             case ToMaster.ResolveSecrets request -> {}
+            case ToMaster.ReadInput request -> {}
             case ToMaster.FileListing listing -> {}
         }
     }

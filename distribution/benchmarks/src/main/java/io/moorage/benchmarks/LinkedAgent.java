@@ -165,6 +165,7 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.ReadFile read -> {}
             case ToAgent.SecretValues values -> {}
+            case ToAgent.InputData data -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

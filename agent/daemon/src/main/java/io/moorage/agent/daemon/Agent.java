@@ -80,7 +80,8 @@ public final class Agent implements AutoCloseable {
     private final TaskHistory history = new TaskHistory();
     private final AtomicLong launchErrors = new AtomicLong();
     private final Duration recovery;
-    private final SecretRequests secrets = new SecretRequests();
+    private final MasterRequests requests = new MasterRequests();
+    private final InputRequests inputs;
 
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
@@ -122,6 +123,7 @@ public final class Agent implements AutoCloseable {
             throws IOException, InterruptedException {
         this.settings = settings;
         this.health = health;
+        inputs = new InputRequests(requests, settings.workDirectory());
         var random = new SecureRandom();
         closers.push(DataLock.take(settings.dataDirectory()));
         if (host.plugins().isPresent()) {
@@ -255,7 +257,12 @@ public final class Agent implements AutoCloseable {
 
     /** Returns the values of a starting container's secrets, or throws with the reason to wait. Blocks. */
     public List<Blob> resolveSecrets(ContainerConfig container) throws IOException, InterruptedException {
-        return secrets.resolve(container);
+        return new SecretRequests(requests).resolve(container);
+    }
+
+    /** Returns a part of an input of a starting container, or empty if the input is lost. Blocks. */
+    public Optional<Blob> readInput(ContainerConfig container, int input, long offset) throws InterruptedException {
+        return inputs.read(container, input, offset);
     }
 
     /** Asks the master to remove this agent, which then kills its tasks and ends. */
@@ -384,7 +391,7 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public void closed(long linkId) {
-            secrets.disconnected();
+            requests.disconnected();
             offer(new AgentInput.LinkClosed(linkId));
         }
 
@@ -396,11 +403,15 @@ public final class Agent implements AutoCloseable {
         @Override
         public boolean said(long linkId, Epoch epoch, ToAgent message) {
             if (message instanceof ToAgent.SecretValues values) {
-                secrets.received(values);
+                requests.received(values.requestId(), values);
+                return true;
+            }
+            if (message instanceof ToAgent.InputData data) {
+                requests.received(data.requestId(), data);
                 return true;
             }
             if (message instanceof ToAgent.Registered) {
-                secrets.registered(request -> link.send(linkId, request));
+                requests.registered(request -> link.send(linkId, request));
             }
             return loop.offer(new AgentInput.FromMaster(linkId, epoch, message));
         }

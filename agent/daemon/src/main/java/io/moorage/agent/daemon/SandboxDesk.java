@@ -30,8 +30,7 @@ final class SandboxDesk {
         var id = agentId.get();
         if (id.isEmpty() || !free.tryAcquire()) {
             answer.accept(refusal(
-                    message,
-                    "Too many concurrent file reads on the agent (limit %d). Try again.".formatted(READS_MAX)));
+                    message, ToMaster.FileContent.BUSY + " on the agent (limit %d). Try again.".formatted(READS_MAX)));
             return;
         }
         Thread.ofVirtual().name("sandbox-read").start(() -> {

@@ -103,6 +103,7 @@ final class AgentPart {
                             Optional.of(new AgentPlugins(
                                     data, flags.pluginSettings(), new RuntimeExtensions(extensions)))));
             secrets.connect(agent::resolveSecrets);
+            fetcher.inputs().connect(agent::readInput);
             return agent;
         } catch (IOException broken) {
             throw FailedException.refused(

@@ -25,6 +25,7 @@ final class AlikeTasks {
                         .check(same(before.check(), task.check()))
                         .limits(same(before.limits(), task.limits()))
                         .executor(same(before.executor(), task.executor()))
+                        .files(same(before.files(), task.files()))
                         .build())
                 .orElse(task);
         last = Optional.of(kept);

@@ -147,6 +147,7 @@ public final class FakeAgent {
             case ToAgent.Ping ping -> {}
             case ToAgent.ReadFile read -> {}
             case ToAgent.SecretValues values -> {}
+            case ToAgent.InputData data -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

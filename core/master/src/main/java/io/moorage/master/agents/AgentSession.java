@@ -302,6 +302,10 @@ final class AgentSession {
             case ToMaster.ResolveSecrets request ->
                 registered(id ->
                         Thread.startVirtualThread(() -> send(links.secrets().resolve(id, request))));
+            case ToMaster.ReadInput request ->
+                registered(id -> new InputRelay(links.loop().published().state(), links.files())
+                        .read(id, request)
+                        .onSuccess(this::send));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Fetches files, as Mesos' fetcher does. Blocks; an interrupt ends it, on a virtual thread also while it reads from a socket. */
 public final class Fetcher {
     private final Downloader downloader;
+    private final TaskInputs inputs = new TaskInputs();
     private final LongAdder succeeded = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
@@ -64,6 +65,11 @@ public final class Fetcher {
         metrics.put("containerizer/fetcher/task_fetches_succeeded", succeeded.doubleValue());
         metrics.put("containerizer/fetcher/task_fetches_failed", failed.doubleValue());
         return metrics;
+    }
+
+    /** Returns the fetcher of other tasks' outputs. */
+    public TaskInputs inputs() {
+        return inputs;
     }
 
     private static String reason(Exception e) {

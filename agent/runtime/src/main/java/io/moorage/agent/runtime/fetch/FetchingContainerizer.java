@@ -4,6 +4,7 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskFiles;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
@@ -39,6 +40,7 @@ public final class FetchingContainerizer implements Containerizer {
     private final Set<ContainerId> begun = new HashSet<>();
 
     private final Map<ContainerId, String> sandboxes = new ConcurrentHashMap<>();
+    private final Map<ContainerId, ContainerConfig> withOutputs = new ConcurrentHashMap<>();
     private ContainerListener listener = event -> {};
 
     /** @param users as whom tasks run */
@@ -64,11 +66,32 @@ public final class FetchingContainerizer implements Containerizer {
             if (event instanceof ContainerEvent.Failed failed) {
                 recordFailure(failed);
             }
-            events.on(event);
+            var producer = withOutputs.get(event.containerId());
+            if (producer != null && event instanceof ContainerEvent.Exited exited) {
+                Thread.ofVirtual().name("outputs").start(() -> archive(producer, exited, events));
+            } else {
+                events.on(event);
+            }
         };
         known.forEach(config -> begun.add(config.containerId()));
-        known.forEach(config -> sandboxes.put(config.containerId(), config.sandbox()));
+        known.forEach(this::track);
         runtime.recover(known, listener);
+    }
+
+    private void track(ContainerConfig config) {
+        sandboxes.put(config.containerId(), config.sandbox());
+        if (!TaskOutputs.of(config).isEmpty()) {
+            withOutputs.put(config.containerId(), config);
+        }
+    }
+
+    /** Delays the exit until the outputs are saved. If the agent stops first, its next run receives the exit again. */
+    private void archive(ContainerConfig config, ContainerEvent.Exited exited, ContainerListener events) {
+        try {
+            events.on(new TaskOutputs(users, TaskFiles.ARCHIVE_BYTES_MAX).archive(config, exited));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** This is the outermost runtime, so the failures of fetches, isolators and runtimes all pass here. */
@@ -85,8 +108,8 @@ public final class FetchingContainerizer implements Containerizer {
 
     @Override
     public synchronized void launch(ContainerConfig config) {
-        sandboxes.put(config.containerId(), config.sandbox());
-        if (config.task().command().uris().isEmpty()) {
+        track(config);
+        if (config.task().command().uris().isEmpty() && TaskInputs.of(config).isEmpty()) {
             runtime.launch(config);
         } else if (begun.add(config.containerId())) {
             var thread = Thread.ofVirtual().name("fetch").unstarted(() -> fetch(config));
@@ -98,11 +121,13 @@ public final class FetchingContainerizer implements Containerizer {
     private void fetch(ContainerConfig config) {
         var id = config.containerId();
         try {
+            var sandbox = Path.of(config.sandbox());
+            var user = users.fetching(config.task());
+            Sandbox.create(sandbox, user);
+            // Inputs can wait for a disconnected agent, which must not hold up other tasks' downloads.
+            fetcher.inputs().extractAll(config, user);
             places.acquire();
             try {
-                var sandbox = Path.of(config.sandbox());
-                var user = users.fetching(config.task());
-                Sandbox.create(sandbox, user);
                 fetcher.fetch(sandbox, config.task().command().uris(), user);
             } finally {
                 places.release();
@@ -147,6 +172,7 @@ public final class FetchingContainerizer implements Containerizer {
     public synchronized void remove(ContainerId containerId) {
         begun.remove(containerId);
         sandboxes.remove(containerId);
+        withOutputs.remove(containerId);
         runtime.remove(containerId);
     }
 

@@ -1,0 +1,97 @@
+package io.moorage.agent.runtime.fetch;
+
+import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.api.ExitStatus;
+import io.moorage.api.StatusReason;
+import io.moorage.api.TaskFiles;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Archives the declared outputs of a task that has exited. Blocks. */
+record TaskOutputs(HostUsers users, long bytesMax) {
+    private static final long TIMEOUT_MINUTES = 30;
+
+    static List<String> of(ContainerConfig container) {
+        return container.task().files().map(TaskFiles::outputs).orElse(List.of());
+    }
+
+    /** Returns the exit to report. A successful task fails unless all outputs are archived; a failed one keeps those that exist. */
+    ContainerEvent.Exited archive(ContainerConfig container, ContainerEvent.Exited exited) throws InterruptedException {
+        try {
+            var sandbox = Path.of(container.sandbox()).toRealPath();
+            Files.deleteIfExists(sandbox.resolve(TaskFiles.ARCHIVE));
+            var present = of(container).stream()
+                    .filter(path -> exists(sandbox.resolve(path)))
+                    .toList();
+            if (!present.isEmpty()) {
+                write(sandbox, present, users.fetching(container.task()));
+            }
+            return of(container).stream()
+                    .filter(path -> !present.contains(path))
+                    .findFirst()
+                    .map(path -> failed(exited, "'%s' does not exist, or is below a symbolic link".formatted(path)))
+                    .orElse(exited);
+        } catch (IOException | RuntimeException e) {
+            return failed(exited, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ContainerEvent.Exited failed(ContainerEvent.Exited exited, String cause) {
+        return exited.exit().equals(new ExitStatus.Exited(0))
+                ? new ContainerEvent.Exited(
+                        exited.containerId(),
+                        new ExitStatus.Exited(1),
+                        "The command succeeded, but its outputs cannot be saved: %s.".formatted(cause),
+                        Optional.of(StatusReason.CONTAINER_LIMITATION))
+                : exited;
+    }
+
+    /** Tar stores a link as a link, but would follow one in a parent directory to the host's files. */
+    private static boolean exists(Path output) {
+        var parent = output.resolveSibling("");
+        try {
+            return parent.toRealPath().equals(parent) && Files.exists(output, LinkOption.NOFOLLOW_LINKS);
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+
+    /** Writes beside the sandbox, where the task's user has no access and its disk limit does not apply. */
+    private void write(Path sandbox, List<String> paths, Optional<HostUser> user)
+            throws IOException, InterruptedException {
+        var partial = sandbox.resolveSibling(sandbox.getFileName() + ".outputs");
+        var command = Stream.concat(Stream.of("tar", "-cf", "-"), paths.stream().map("./"::concat))
+                .toList();
+        Files.deleteIfExists(partial);
+        Files.createFile(partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (var tar = new TarProcess(sandbox, user, command);
+                var file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+            var process = tar.process();
+            var unused = process.onExit()
+                    .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                    .exceptionally(late -> process.destroyForcibly());
+            if (file.transferFrom(Channels.newChannel(process.getInputStream()), 0, bytesMax + 1) > bytesMax) {
+                throw new IOException("they exceed the limit of %d MiB".formatted(bytesMax >> 20));
+            }
+            tar.awaitSuccess();
+            file.force(true);
+            Files.move(partial, sandbox.resolve(TaskFiles.ARCHIVE), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+}

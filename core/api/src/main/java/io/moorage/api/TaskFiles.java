@@ -1,0 +1,68 @@
+package io.moorage.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files that a command task exchanges with other tasks of its framework. The master does not compare the roles of
+ * those tasks, so a scheduler with several tenants must not let users choose the task of an input.
+ *
+ * @param inputs the outputs of earlier tasks, which the agent extracts before the command starts
+ * @param outputs the files and directories in the sandbox that the agent archives when the command exits
+ * @since 0.2
+ */
+@Experimental(since = "0.2")
+public record TaskFiles(List<Input> inputs, List<String> outputs) {
+    /** The name of the tar archive of a task's outputs in its sandbox. */
+    public static final String ARCHIVE = ".moorage-outputs.tar";
+
+    public static final long ARCHIVE_BYTES_MAX = 4L << 30;
+
+    private static final Pattern LOST = Pattern.compile("the outputs of task '([^']+)' are lost");
+
+    /**
+     * The outputs of one terminal task.
+     *
+     * @param directory the destination, relative to the sandbox
+     * @param required whether the launch fails if the outputs are lost; otherwise they are omitted
+     */
+    public record Input(AgentId agentId, TaskId taskId, String directory, boolean required) {
+        public Input {
+            requireValid(directory);
+        }
+
+        /** Returns the cause of a launch failure that {@link TaskFiles#lostTaskId} recognizes. */
+        public String lostMessage() {
+            return "the outputs of task '%s' are lost".formatted(taskId.value());
+        }
+    }
+
+    public TaskFiles {
+        inputs = List.copyOf(inputs);
+        outputs = List.copyOf(outputs);
+        outputs.forEach(TaskFiles::requireValid);
+    }
+
+    /** Returns whether a path is relative and normalized, and has no backslash, which GNU tar reads as an escape. */
+    public static boolean isValidPath(String path) {
+        return !path.contains("\\")
+                && Stream.of(path.split("/", -1))
+                        .noneMatch(name -> name.isEmpty() || name.equals(".") || name.equals(".."));
+    }
+
+    /** Returns the ID of the task whose lost outputs caused this launch failure, if that is the cause. */
+    public static Optional<String> lostTaskId(TaskStatus status) {
+        return status.reason()
+                .filter(StatusReason.CONTAINER_LAUNCH_FAILED::equals)
+                .flatMap(reason -> LOST.matcher(status.message()).results().findFirst())
+                .map(match -> match.group(1));
+    }
+
+    private static void requireValid(String path) {
+        if (!isValidPath(path)) {
+            throw new IllegalArgumentException("The path '%s' must be inside the sandbox.".formatted(path));
+        }
+    }
+}
