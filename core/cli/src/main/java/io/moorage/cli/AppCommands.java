@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.explain.SecretWaits;
+import io.moorage.cli.explain.WaitingWork;
 import io.moorage.cli.service.App;
+import io.moorage.cli.service.Cluster;
 import io.moorage.cli.service.Explanation.Exit;
+import io.moorage.cli.service.Following;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
 import io.moorage.cli.text.Table;
@@ -13,6 +17,8 @@ import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The commands for an app. */
 record AppCommands(Verb verb, Services services, App found) implements WorkloadCommands {
@@ -63,6 +69,106 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
                         "No logs for '%s'.".formatted(app.id()),
                         "The app has no running or finished tasks.",
                         "Run 'moor explain %s' to see why it is waiting.".formatted(app.id())));
+    }
+
+    @Override
+    public String id() {
+        return found.id();
+    }
+
+    @Override
+    public String label() {
+        return "app  " + id();
+    }
+
+    @Override
+    public App app(String command) {
+        return found;
+    }
+
+    @Override
+    public Sandbox execTarget(Function<String, FailedException> noTask) {
+        var running = services.tasks().stream()
+                .filter(task -> task.appId().equals(id())
+                        && task.json().path("state").asText().equals("TASK_RUNNING"))
+                .map(Task::id)
+                .sorted()
+                .toList();
+        if (running.isEmpty()) {
+            throw noTask.apply("The app has no running task.");
+        }
+        if (running.size() > 1) {
+            verb.warn("'%s' has %d running tasks; using '%s'.".formatted(id(), running.size(), running.getFirst()));
+        }
+        return new Sandbox(services.master(), services.frameworkId(), running.getFirst(), Optional.empty());
+    }
+
+    @Override
+    public void kill() {
+        Answer answer = services.killAll(id())
+                .orFail(
+                        "Cannot kill the tasks of '%s'.".formatted(id()),
+                        "Inspect the app with 'moor describe %s'.".formatted(id()));
+        verb.answer(answer.json());
+        verb.say("Stopping %s of %s; the app replaces killed tasks. To remove it: moor rm %s"
+                .formatted(Words.count(answer.json().path("tasks").size(), "task"), id(), id()));
+    }
+
+    @Override
+    public void explain(PlacementPrinter printer, List<WaitingWork> works) {
+        App app = services.app(id()).orElse(new App(Json.object()));
+        var json = Json.object().put("id", id()).put("state", app.state());
+        json.set("explain", app.explanation().json());
+        verb.say("%s: %s".formatted(id(), app.state()));
+        app.explanation().sentences().forEach(sentence -> verb.say("  " + sentence));
+        works.forEach(work -> printer.secrets(new SecretWaits(services.master()).of(work), json));
+        if (app.explanation().waiting() > 0) {
+            Cluster.read(services.master()).neverFits(app.json()).ifPresent(never -> {
+                json.put("neverFits", never);
+                verb.say("  Cannot be placed in the current cluster: " + never);
+            });
+            works.forEach(work -> {
+                json.set("work", work.json());
+                printer.offers(work, json);
+            });
+        }
+        verb.answer(json);
+    }
+
+    @Override
+    public void scale(Optional<String> component, int count, ChangeOptions options) throws InterruptedException {
+        if (component.filter(name -> !name.equals("instances")).isPresent()) {
+            throw FailedException.refused(
+                    "Cannot scale '%s'.".formatted(id()),
+                    "An app has no component '%s'.".formatted(component.orElseThrow()),
+                    "Specify only the number.");
+        }
+        change(
+                "scale",
+                options,
+                () -> services.update(id(), Json.object().put("instances", count), options.force()),
+                () -> "Scaled %s from %d to %d.".formatted(id(), found.instances(), count));
+    }
+
+    /** Sends a request that starts a deployment, prints the message and follows the deployment. */
+    void change(String command, ChangeOptions options, Supplier<Answer> request, Supplier<String> message)
+            throws InterruptedException {
+        try (var following = Following.of(services.master(), id(), verb::say)) {
+            Answer answer = request.get();
+            answer.orFail(
+                    "Cannot %s '%s'.".formatted(command, id()),
+                    answer.conflict()
+                            ? "Wait for the current deployment ('moor describe %s'), or override it with --force."
+                                    .formatted(id())
+                            : "Inspect the app with 'moor describe %s'.".formatted(id()));
+            verb.say(message.get());
+            App after = options.detach() ? services.app(id()).orElse(found) : following.until(id(), options.timeout());
+            verb.answer(after.json());
+            if (!options.detach()) {
+                verb.say("%s is running: %d of %s."
+                        .formatted(after.id(), after.running(), Words.count(after.instances(), "instance")));
+            }
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.moorage.cli.workload.KindClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The commands for a batch job. */
 record BatchCommands(Verb verb, MasterClient master, Job job) implements WorkloadCommands {
@@ -43,6 +44,34 @@ record BatchCommands(Verb verb, MasterClient master, Job job) implements Workloa
                                 Optional.of(result.path("agentId").asText())))
                         .forEach(sandboxes::add));
         return sandboxes;
+    }
+
+    @Override
+    public String id() {
+        return job.id();
+    }
+
+    @Override
+    public String label() {
+        return "batch job  " + id();
+    }
+
+    @Override
+    public String alternative() {
+        return "Run 'moor batch --help' for the available actions.";
+    }
+
+    @Override
+    public Sandbox execTarget(Function<String, FailedException> noTask) {
+        throw noTask.apply("It is a batch job; specify one of its tasks.");
+    }
+
+    @Override
+    public void kill() {
+        throw FailedException.refused(
+                "Cannot kill '%s'.".formatted(id()),
+                "It is a batch job, so killed tasks would be retried.",
+                "Cancel and delete the job with 'moor batch cancel %s'.".formatted(id()));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.moorage.cli;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.cron.Job;
+import io.moorage.cli.cron.Jobs;
 import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.workload.KindClient;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The commands for a cron job. */
 record CronCommands(Verb verb, MasterClient master, Job job) implements WorkloadCommands {
@@ -26,6 +29,41 @@ record CronCommands(Verb verb, MasterClient master, Job job) implements Workload
                         "No logs for job '%s'.".formatted(job.name()),
                         "The job has not run yet.",
                         "See its next run with 'moor jobs %s'.".formatted(job.name())));
+    }
+
+    @Override
+    public String id() {
+        return job.name();
+    }
+
+    @Override
+    public String label() {
+        return "job  " + id();
+    }
+
+    @Override
+    public String alternative() {
+        return "Run 'moor jobs %s --help' for the available actions.".formatted(id());
+    }
+
+    @Override
+    public Sandbox execTarget(Function<String, FailedException> noTask) {
+        if (job.newestRun().isEmpty()) {
+            throw noTask.apply("The job has not run yet.");
+        }
+        return sandboxes().getFirst();
+    }
+
+    @Override
+    public void kill() {
+        new Jobs(master)
+                .kill(id())
+                .orFail(
+                        "Cannot kill the tasks of job '%s'.".formatted(id()),
+                        "Inspect the job with 'moor jobs %s'.".formatted(id()));
+        verb.answer(Json.object().put("name", id()));
+        verb.say("Stopping the tasks of job %s; its schedule stays active. To suspend it: moor jobs %s --suspend"
+                .formatted(id(), id()));
     }
 
     @Override

@@ -7,13 +7,11 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.exec.ExecSocket;
 import io.moorage.cli.exec.ExecStreams;
 import io.moorage.cli.exec.LocalTerminal;
-import io.moorage.cli.service.Lookup;
-import io.moorage.cli.service.Services;
-import io.moorage.cli.service.Task;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +69,7 @@ final class ExecVerb extends AskingVerb {
         var raw = terminal.filter(local -> interactive);
         var input = Optional.of(interactive ? System.in : InputStream.nullInputStream())
                 .filter(in -> interactive || !tty);
-        try (var socket = new ExecSocket(master, task(new Services(master)), request)) {
+        try (var socket = new ExecSocket(master, task(master), request)) {
             raw.ifPresent(LocalTerminal::enterRawMode);
             commandExitCode = new ExecStreams(socket, input, terminal)
                     .run(surroundings().out(), surroundings().err());
@@ -104,48 +102,13 @@ final class ExecVerb extends AskingVerb {
         }
     }
 
-    private TaskKey task(Services services) {
-        return switch (new Lookup(services).find(id)) {
-            case Lookup.Target.ATask found ->
-                key(services.frameworkId(), found.task().id());
-            case Lookup.Target.AnotherTask found ->
-                key(found.task().frameworkId(), found.task().id());
-            case Lookup.Target.AnApp found ->
-                key(services.frameworkId(), firstRunning(services, found.app().id()));
-            case Lookup.Target.AJob found ->
-                key(
-                        found.job().frameworkId(),
-                        found.job()
-                                .newestRun()
-                                .orElseThrow(() -> noTask("The job has not run yet."))
-                                .taskId());
-            case Lookup.Target.AWorkload found -> throw noTask("Specify one of the workload's tasks.");
-            case Lookup.Target.ABatch found -> throw noTask("It is a batch job; specify one of its tasks.");
-        };
-    }
-
-    private String firstRunning(Services services, String appId) {
-        var running = services.tasks().stream()
-                .filter(task -> task.appId().equals(appId)
-                        && task.json().path("state").asText().equals("TASK_RUNNING"))
-                .map(Task::id)
-                .sorted()
-                .toList();
-        if (running.isEmpty()) {
-            throw noTask("The app has no running task.");
-        }
-        if (running.size() > 1) {
-            warn("'%s' has %d running tasks; using '%s'.".formatted(appId, running.size(), running.getFirst()));
-        }
-        return running.getFirst();
+    private TaskKey task(MasterClient master) {
+        var target = new WorkloadLookup(this, master).find(id).execTarget(this::noTask);
+        return new TaskKey(new FrameworkId(target.frameworkId()), new TaskId(target.taskId()));
     }
 
     private FailedException noTask(String cause) {
         return FailedException.refused(
                 "Cannot run the command in '%s'.".formatted(id), cause, "List running tasks with 'moor ps --tasks'.");
-    }
-
-    private static TaskKey key(String frameworkId, String taskId) {
-        return new TaskKey(new FrameworkId(frameworkId), new TaskId(taskId));
     }
 }

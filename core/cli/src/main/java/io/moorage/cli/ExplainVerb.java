@@ -1,19 +1,13 @@
 package io.moorage.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.explain.OfferExplanation;
 import io.moorage.cli.explain.Offering;
 import io.moorage.cli.explain.SecretWaits;
 import io.moorage.cli.explain.WaitingWork;
-import io.moorage.cli.service.App;
-import io.moorage.cli.service.Cluster;
-import io.moorage.cli.service.Lookup;
-import io.moorage.cli.service.Services;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.KindClient;
 import io.moorage.cli.workload.WorkloadReport;
@@ -29,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         description = "Explain why work is waiting: which rule rejected which agent, and what would have to change.")
 final class ExplainVerb extends AskingVerb {
-    private static final String SERVICE = "service";
+
     private static final String FRAMEWORK = "framework";
     private static final String ROLE = "role";
 
@@ -54,12 +48,15 @@ final class ExplainVerb extends AskingVerb {
     @Override
     ExitCode run() {
         var offering = new Offering(master());
-        var workloads =
-                KindClient.search(offering.master(), id, failed -> warn(failed.what() + " " + failed.why())).stream()
-                        .filter(found -> kind.isEmpty()
-                                || meant(found.kind().plugin())
-                                || meant(found.kind().name()))
-                        .toList();
+        var printer = new PlacementPrinter(this, offering, agent);
+        var adapters = KindAdapter.all(this, offering.master());
+        var workloads = KindClient.search(
+                        offering.master(), id, adapters.keySet(), failed -> warn(failed.what() + " " + failed.why()))
+                .stream()
+                .filter(found -> kind.isEmpty()
+                        || meant(found.kind().plugin())
+                        || meant(found.kind().name()))
+                .toList();
         List<WaitingWork> works =
                 Stream.of(FRAMEWORK, ROLE).anyMatch(this::meant) ? List.of() : offering.work(id, kind);
         List<String> frameworks = kind.isEmpty() || meant(FRAMEWORK) ? offering.frameworks(id) : List.of();
@@ -69,14 +66,19 @@ final class ExplainVerb extends AskingVerb {
                 && works.stream()
                         .allMatch(work ->
                                 work.plugin().equals(workloads.getFirst().kind().plugin()))) {
-            return workload(offering, workloads.getFirst());
+            new KindCommands(this, workloads.getFirst()).explain(printer, works);
+            return ExitCode.OK;
         }
         requireOne(workloads, works, frameworks, role);
-        if (!works.isEmpty() && !works.getFirst().plugin().equals(SERVICE)) {
-            return work(offering, works.getFirst());
+        if (!works.isEmpty()
+                && Optional.ofNullable(adapters.get(works.getFirst().plugin()))
+                        .filter(KindAdapter::explains)
+                        .isEmpty()) {
+            return work(printer, works.getFirst());
         }
         if (frameworks.isEmpty() && role.isEmpty()) {
-            return app(offering, works);
+            new WorkloadLookup(this, offering.master()).find(id).explain(printer, works);
+            return ExitCode.OK;
         }
         var explained = role.or(() -> offering.framework(frameworks.getFirst(), agent));
         if (explained.isEmpty()) {
@@ -88,7 +90,7 @@ final class ExplainVerb extends AskingVerb {
         }
         var json = Json.object().put("id", id);
         var waits = new SecretWaits(offering.master());
-        secrets(role.isPresent() ? waits.ofRole(id) : waits.ofFramework(frameworks.getFirst()), json);
+        printer.secrets(role.isPresent() ? waits.ofRole(id) : waits.ofFramework(frameworks.getFirst()), json);
         answer(json.set("offers", explained.get().json()));
         explained.get().lines().forEach(this::say);
         return ExitCode.OK;
@@ -116,80 +118,12 @@ final class ExplainVerb extends AskingVerb {
         }
     }
 
-    private ExitCode work(Offering offering, WaitingWork work) {
+    private ExitCode work(PlacementPrinter printer, WaitingWork work) {
         var json = Json.object().put("id", id);
         json.set("work", work.json());
         say("%s (plugin %s): %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
-        placement(offering, work, json);
+        printer.placement(work, json);
         answer(json);
         return ExitCode.OK;
-    }
-
-    private ExitCode workload(Offering offering, WorkloadReport workload) {
-        say(workload.reference() + ": " + workload.progress());
-        for (var report : workload.list("waiting")) {
-            if (report instanceof ObjectNode json) {
-                var work = new WaitingWork(
-                        workload.kind().plugin(),
-                        json.put("frameworkId", workload.kind().frameworkId()));
-                say("%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task")));
-                placement(offering, work, json);
-            }
-        }
-        answer(workload.json());
-        return ExitCode.OK;
-    }
-
-    private void placement(Offering offering, WaitingWork work, ObjectNode json) {
-        work.sentences().forEach(sentence -> say("  " + sentence));
-        secrets(new SecretWaits(offering.master()).of(work), json);
-        work.deciders().forEach(line -> say("  " + line));
-        if (work.waiting() > 0) {
-            offers(offering, work, json);
-        }
-    }
-
-    private ExitCode app(Offering offering, List<WaitingWork> works) {
-        MasterClient master = offering.master();
-        var services = new Services(master);
-        String appId = new Lookup(services).appId(id);
-        App app = services.app(appId).orElse(new App(Json.object()));
-        var json = Json.object().put("id", appId).put("state", app.state());
-        json.set("explain", app.explanation().json());
-        say("%s: %s".formatted(appId, app.state()));
-        app.explanation().sentences().forEach(sentence -> say("  " + sentence));
-        works.forEach(work -> secrets(new SecretWaits(master).of(work), json));
-        if (app.explanation().waiting() > 0) {
-            Cluster.read(master).neverFits(app.json()).ifPresent(never -> {
-                json.put("neverFits", never);
-                say("  Cannot be placed in the current cluster: " + never);
-            });
-            works.forEach(work -> {
-                json.set("work", work.json());
-                work.deciders().forEach(line -> say("  " + line));
-                offers(offering, work, json);
-            });
-        }
-        answer(json);
-        return ExitCode.OK;
-    }
-
-    /** What the master says of one task of it. */
-    private void offers(Offering offering, WaitingWork work, ObjectNode json) {
-        if (!work.restriction().isEmpty()) {
-            say("  " + work.restriction());
-            return;
-        }
-        offering.work(work, agent).ifPresent(explained -> {
-            json.set("offers", explained.json());
-            explained.lines().forEach(line -> say("  " + line));
-        });
-    }
-
-    private void secrets(List<String> messages, ObjectNode json) {
-        for (var message : messages) {
-            say("  " + message);
-            json.withArrayProperty("waitingForSecrets").add(message);
-        }
     }
 }

@@ -1,13 +1,22 @@
 package io.moorage.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.explain.WaitingWork;
+import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.KindClient;
+import io.moorage.cli.workload.WorkloadFollower;
 import io.moorage.cli.workload.WorkloadReport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The commands for a workload of any kind. */
 record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadCommands {
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
+
     @Override
     public void describe() {
         verb.answer(workload.json());
@@ -25,14 +34,75 @@ record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadComma
                             : "It has more than %d tasks; specify one of them.".formatted(LOG_TASKS_MAX),
                     "Inspect it with 'moor describe %s'.".formatted(workload.reference()));
         }
+        return tasks.stream().map(task -> sandbox(workload.kind(), task)).toList();
+    }
+
+    private static Sandbox sandbox(KindClient kind, JsonNode task) {
+        return new Sandbox(
+                kind.master(),
+                kind.frameworkId(),
+                task.path("id").asText(),
+                Optional.of(task.path("agentId").asText()));
+    }
+
+    /** Returns a follower that reports a failure with the end of the failed task's stderr. */
+    static WorkloadFollower follower(Verb verb, KindClient kind, Duration timeout) {
+        return new WorkloadFollower(
+                kind, timeout, verb::say, task -> sandbox(kind, task).tail("stderr", ERROR_LINES_MAX));
+    }
+
+    @Override
+    public String id() {
+        return workload.id();
+    }
+
+    @Override
+    public String label() {
+        return workload.reference();
+    }
+
+    @Override
+    public Sandbox execTarget(Function<String, FailedException> noTask) {
+        throw noTask.apply("Specify one of the workload's tasks.");
+    }
+
+    @Override
+    public void kill() {
+        throw FailedException.refused(
+                "Cannot kill '%s'.".formatted(id()), "Its plugin manages its tasks.", "Use 'moor scale' or 'moor rm'.");
+    }
+
+    @Override
+    public void scale(Optional<String> component, int count, ChangeOptions options) throws InterruptedException {
         var kind = workload.kind();
-        return tasks.stream()
-                .map(task -> new Sandbox(
-                        kind.master(),
-                        kind.frameworkId(),
-                        task.path("id").asText(),
-                        Optional.of(task.path("agentId").asText())))
-                .toList();
+        var result = kind.scale(id(), component, count, options.force());
+        verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
+        verb.answer((options.detach()
+                        ? kind.get(id())
+                        : follower(verb, kind, options.timeout()).await(id()))
+                .json());
+    }
+
+    @Override
+    public void explain(PlacementPrinter printer, List<WaitingWork> works) {
+        boolean repeated = workload.list("waiting").stream()
+                .anyMatch(report -> report.at("/sentences/0").asText().equals(workload.message()));
+        verb.say(label() + ": " + (repeated ? workload.summary() : workload.progress()));
+        for (var report : workload.list("waiting")) {
+            if (report instanceof ObjectNode json) {
+                var work = new WaitingWork(
+                        workload.kind().plugin(),
+                        json.put("frameworkId", workload.kind().frameworkId()));
+                verb.say("%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task")));
+                printer.placement(work, json);
+            }
+        }
+        verb.answer(workload.json());
+    }
+
+    @Override
+    public void awaitRemoval() throws InterruptedException {
+        follower(verb, workload.kind(), STOP_TIMEOUT).awaitRemoval(id());
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.moorage.cli.definition.Definition;
 import io.moorage.cli.definition.Rejections;
 import io.moorage.cli.service.FieldDiff;
 import io.moorage.cli.workload.KindClient;
-import io.moorage.cli.workload.WorkloadFollower;
 import java.util.Set;
 
 /** Submits a definition that names its {@code kind} to the plugin that serves the kind. */
@@ -69,7 +68,7 @@ final class KindRun implements Submission {
             verb.say("Check progress with 'moor describe %s%s'.".formatted(kind.reference(id), verb.sameMaster()));
             return kind.get(id).json();
         }
-        var workload = new WorkloadFollower(kind, options.timeout(), verb::say).await(id);
+        var workload = KindCommands.follower(verb, kind, options.timeout()).await(id);
         workload.usage().forEach(verb::say);
         return workload.json();
     }

@@ -57,9 +57,8 @@ final class LogsVerb extends AskingVerb {
                     "Example: --tail 100");
         }
         List<Sandbox> sandboxes = WorkloadCommands.find(this, id).sandboxes();
-        boolean several = sandboxes.size() > 1;
-        if (!follow || !several) {
-            sandboxes.forEach(sandbox -> print(sandbox, several));
+        if (!follow || sandboxes.size() <= 1) {
+            printInOrder(sandboxes);
             return ExitCode.OK;
         }
         var readers = new ArrayList<Thread>();
@@ -70,6 +69,21 @@ final class LogsVerb extends AskingVerb {
             reader.join();
         }
         return ExitCode.OK;
+    }
+
+    /** Prints every readable log before it fails for the first unreadable one. */
+    private void printInOrder(List<Sandbox> sandboxes) {
+        var failures = new ArrayList<FailedException>();
+        for (var sandbox : sandboxes) {
+            try {
+                print(sandbox, sandboxes.size() > 1);
+            } catch (FailedException failed) {
+                failures.add(failed);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
     }
 
     private void followAmongOthers(Sandbox sandbox) {

@@ -1,24 +1,21 @@
 package io.moorage.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.batch.Batches;
-import io.moorage.cli.batch.Job;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.service.App;
 import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
 import io.moorage.cli.text.Table;
-import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.KindClient;
 import io.moorage.cli.workload.WorkloadReport;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -47,73 +44,46 @@ final class PsVerb extends AskingVerb {
         var master = master();
         if (kind.isPresent()) {
             var workloads = KindClient.named(master, kind.get()).list();
-            answer(withWorkloads(Json.object(), workloads));
-            say(workloads.isEmpty() ? "No workloads of this kind exist.\n" : WorkloadReport.table(workloads));
-            return ExitCode.OK;
+            return print(List.of(listing(workloads)), "No workloads of this kind exist.");
         }
-        var services = new Services(master);
-        return tasks ? tasks(services) : all(services);
+        return tasks ? tasks(new Services(master)) : all(master);
     }
 
-    private ExitCode all(Services services) {
-        var kinds = KindClient.all(services.master()).stream()
-                .filter(client -> !client.hasOwnOutput())
+    private ExitCode all(MasterClient master) {
+        var adapters = KindAdapter.all(this, master);
+        Consumer<FailedException> warning = failed -> warn(failed.what() + " " + failed.why());
+        var workloads = KindClient.all(master).stream()
+                .filter(client -> !adapters.containsKey(client.name()))
+                .flatMap(client -> KindAdapter.orEmpty(client::list, warning).stream())
                 .toList();
-        var others =
-                kinds.stream().flatMap(client -> orWarn(client::list).stream()).toList();
-        var batches = new Batches(services.master());
         // The caller may have access to nothing but a plugin's kind.
-        List<Job> jobs = others.isEmpty() ? batches.jobs() : orWarn(batches::jobs);
-        List<App> apps = others.isEmpty() ? services.apps() : orWarn(services::apps);
+        Consumer<FailedException> onFailure = failed -> {
+            if (workloads.isEmpty()) {
+                throw failed;
+            }
+            warning.accept(failed);
+        };
+        var sections = adapters.values().stream().flatMap(adapter -> adapter.list(onFailure).stream());
+        return print(
+                Stream.concat(sections, Stream.of(listing(workloads))).toList(),
+                "Nothing is running. Start a service or batch job with 'moor run FILE'.");
+    }
+
+    private static KindAdapter.Listing listing(List<WorkloadReport> workloads) {
+        return new KindAdapter.Listing(
+                "workloads", workloads.stream().map(WorkloadReport::json).toList(), WorkloadReport.table(workloads));
+    }
+
+    private ExitCode print(List<KindAdapter.Listing> sections, String ifEmpty) {
         var json = Json.object();
-        var appsJson = json.putArray("apps");
-        apps.forEach(app -> appsJson.add(app.json()));
-        var jobsJson = json.putArray("jobs");
-        jobs.forEach(job -> jobsJson.add(job.json()));
-        answer(withWorkloads(json, others));
-        if (apps.isEmpty() && jobs.isEmpty() && others.isEmpty()) {
-            say("Nothing is running. Start a service or batch job with 'moor run FILE'.");
-        }
-        if (!apps.isEmpty()) {
-            say((Object) apps(apps));
-        }
-        if (!jobs.isEmpty()) {
-            say((Object) ((apps.isEmpty() ? "" : "\n") + BatchVerb.table(jobs)));
-        }
-        if (!others.isEmpty()) {
-            say((Object) ((apps.isEmpty() && jobs.isEmpty() ? "" : "\n") + WorkloadReport.table(others)));
-        }
+        sections.forEach(section -> json.putArray(section.field()).addAll(section.rows()));
+        answer(json);
+        var tables = sections.stream()
+                .filter(section -> !section.rows().isEmpty())
+                .map(section -> section.table().toString())
+                .collect(Collectors.joining("\n"));
+        say((Object) (tables.isEmpty() ? ifEmpty + "\n" : tables));
         return ExitCode.OK;
-    }
-
-    private <T> List<T> orWarn(Supplier<List<T>> listing) {
-        try {
-            return listing.get();
-        } catch (FailedException failed) {
-            warn(failed.what() + " " + failed.why());
-            return List.of();
-        }
-    }
-
-    private static ObjectNode withWorkloads(ObjectNode json, List<WorkloadReport> workloads) {
-        json.putArray("workloads")
-                .addAll(workloads.stream().map(WorkloadReport::json).toList());
-        return json;
-    }
-
-    private Table apps(List<App> list) {
-        var table = new Table("APP", "STATE", "RUNNING", "HEALTH", "CPUS", "MEMORY", "CHANGED");
-        for (App app : list) {
-            table.row(
-                    app.id(),
-                    app.state(),
-                    "%d/%d".formatted(app.running(), app.instances()),
-                    app.checked() ? "%d/%d".formatted(app.healthy(), app.instances()) : "-",
-                    Words.number(app.cpus()),
-                    Words.mebibytes(app.memMib()),
-                    Words.relative(app.version(), now()));
-        }
-        return table;
     }
 
     private ExitCode tasks(Services services) {

@@ -14,13 +14,20 @@ final class RmVerb extends AskingVerb {
     @Option(names = "--purge", description = "also delete the data that the workload's kind would keep")
     private boolean purge;
 
+    @Option(names = "--detach", description = "do not wait while the workload is stopping")
+    private boolean detach;
+
     RmVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
-    ExitCode run() {
-        WorkloadCommands.find(this, id).remove(purge);
+    ExitCode run() throws InterruptedException {
+        var workload = WorkloadCommands.find(this, id);
+        workload.remove(purge);
+        if (!detach) {
+            workload.awaitRemoval();
+        }
         return ExitCode.OK;
     }
 }

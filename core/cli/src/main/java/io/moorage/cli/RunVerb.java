@@ -6,7 +6,6 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
-import io.moorage.cli.cron.Jobs;
 import io.moorage.cli.definition.Definition;
 import io.moorage.cli.definition.DefinitionFile;
 import java.time.Duration;
@@ -97,16 +96,15 @@ final class RunVerb extends AskingVerb {
         var byKind = definitions.stream()
                 .collect(Collectors.groupingBy(
                         Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
+        var adapters = KindAdapter.all(this, master);
         var submissions = new ArrayList<Submission>();
         for (var definition : definitions) {
             var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
+            var adapter = adapters.get(definition.kindName());
             submissions.add(
-                    switch (definition.namesKind() ? Definition.Kind.OTHER : definition.kind()) {
-                        case OTHER -> new KindRun(this, master, definition, options, siblings.keySet());
-                        case SERVICE -> new ServiceRun(this, master, definition, options);
-                        case CRON -> new CronRun(this, new Jobs(master), definition, siblings);
-                        case BATCH -> new BatchRun(this, master, definition, options, siblings.keySet());
-                    });
+                    adapter == null || definition.namesKind()
+                            ? new KindRun(this, master, definition, options, siblings.keySet())
+                            : adapter.submission(definition, options, siblings));
         }
         return submissions;
     }

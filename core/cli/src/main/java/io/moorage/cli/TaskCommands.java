@@ -1,14 +1,17 @@
 package io.moorage.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.service.Lookup;
+import io.moorage.cli.explain.WaitingWork;
+import io.moorage.cli.service.App;
 import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The commands for a single task. */
 final class TaskCommands {
@@ -34,8 +37,36 @@ final class TaskCommands {
         }
 
         @Override
-        public void remove(boolean purge) {
-            throw Lookup.noApp(id, "rm", new Lookup.Target.ATask(task));
+        public String label() {
+            return "task %s (on %s)".formatted(task.id(), task.host());
+        }
+
+        @Override
+        public Sandbox execTarget(Function<String, FailedException> noTask) {
+            return sandboxes().getFirst();
+        }
+
+        @Override
+        public void kill() {
+            verb.answer(services.kill(task)
+                    .orFail("Cannot kill task '%s'.".formatted(task.id()), "List running tasks with 'moor ps --tasks'.")
+                    .json());
+            verb.say("Stopping %s on %s; %s will start a replacement."
+                    .formatted(task.name(), task.host(), task.appId()));
+        }
+
+        @Override
+        public void explain(PlacementPrinter printer, List<WaitingWork> works) {
+            new AppCommands(verb, services, new App(Json.object().put("id", task.appId()))).explain(printer, works);
+        }
+
+        @Override
+        public FailedException unsupported(String command) {
+            return FailedException.refused(
+                    "Cannot %s '%s'.".formatted(command, id),
+                    "It is a task of app '%s', and %s applies only to apps.".formatted(task.appId(), command),
+                    "Use 'moor %s %s' for the app, or 'moor kill %s' for this task."
+                            .formatted(command, task.appId(), task.name()));
         }
     }
 
@@ -55,8 +86,27 @@ final class TaskCommands {
         }
 
         @Override
-        public void remove(boolean purge) {
-            throw Lookup.noApp(task.id(), "rm", new Lookup.Target.AnotherTask(task));
+        public String id() {
+            return task.id();
+        }
+
+        @Override
+        public String label() {
+            return "task %s of framework %s".formatted(id(), task.framework());
+        }
+
+        @Override
+        public Sandbox execTarget(Function<String, FailedException> noTask) {
+            return sandboxes().getFirst();
+        }
+
+        @Override
+        public void kill() {
+            throw FailedException.refused(
+                    "Cannot kill '%s'.".formatted(id()),
+                    "The task belongs to framework '%s' and can only be killed by that framework's scheduler."
+                            .formatted(task.framework()),
+                    "Use 'moor kill JOB' for a cron job or 'moor batch cancel ID' for a batch job.");
         }
     }
 

@@ -1,12 +1,15 @@
 package io.moorage.cli;
 
-import io.moorage.cli.service.Lookup;
-import io.moorage.cli.service.Services;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.explain.WaitingWork;
+import io.moorage.cli.service.App;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * The commands for one workload or task. {@link KindCommands} serves every kind; the other implementations keep the output
- * that commands without a kind have for apps, jobs and tasks.
+ * The commands for one workload or task. {@link KindCommands} serves every kind, and each {@link KindAdapter} has its own
+ * implementation. A command that does not apply fails with an explanation.
  */
 interface WorkloadCommands {
     /** Following a task takes a connection and a thread. */
@@ -15,22 +18,53 @@ interface WorkloadCommands {
     int ERROR_LINES_MAX = 10;
 
     static WorkloadCommands find(AskingVerb verb, String id) {
-        var master = verb.master();
-        var services = new Services(master);
-        return switch (new Lookup(services).find(id)) {
-            case Lookup.Target.AWorkload(var workload) -> new KindCommands(verb, workload);
-            case Lookup.Target.AnApp(var app) -> new AppCommands(verb, services, app);
-            case Lookup.Target.AJob(var job) -> new CronCommands(verb, master, job);
-            case Lookup.Target.ABatch(var job) -> new BatchCommands(verb, master, job);
-            case Lookup.Target.ATask(var task) -> new TaskCommands.OfApp(verb, id, services, task);
-            case Lookup.Target.AnotherTask(var task) -> new TaskCommands.OfFramework(verb, master, task);
-        };
+        return new WorkloadLookup(verb, verb.master()).find(id);
     }
+
+    String id();
+
+    /** Returns the type and ID, for error messages. */
+    String label();
 
     void describe();
 
     /** Returns the sandboxes whose output {@code moor logs} prints. */
     List<Sandbox> sandboxes();
 
-    void remove(boolean purge);
+    /** Returns the task in which {@code moor exec} runs. The function makes the error from its cause. */
+    Sandbox execTarget(Function<String, FailedException> noTask);
+
+    void kill();
+
+    default void remove(boolean purge) {
+        throw unsupported("rm");
+    }
+
+    /** Waits until a removed workload has stopped, if its kind reports that. */
+    default void awaitRemoval() throws InterruptedException {}
+
+    default void scale(Optional<String> component, int count, ChangeOptions options) throws InterruptedException {
+        throw unsupported("scale");
+    }
+
+    default void explain(PlacementPrinter printer, List<WaitingWork> works) {
+        throw unsupported("explain");
+    }
+
+    /** Returns the app, for a command that applies only to apps. */
+    default App app(String command) {
+        throw unsupported(command);
+    }
+
+    default FailedException unsupported(String command) {
+        return FailedException.refused(
+                "Cannot %s '%s'.".formatted(command, id()),
+                "Expected an app, but found %s.".formatted(label()),
+                alternative());
+    }
+
+    /** Returns the advice for a command that does not apply. */
+    default String alternative() {
+        return "List the apps with 'moor ps'.";
+    }
 }

@@ -86,6 +86,36 @@ class WorkloadVerbsTest {
     }
 
     @Test
+    void shouldShowTheStderrOfTheFailedTask() throws IOException {
+        master.answerNow(
+                        "GET " + KIND + "/demo",
+                        200,
+                        REPORT.formatted("FAILED", 0).replace("TASK_RUNNING", "TASK_FAILED"))
+                .answer("GET /moorage/v1/tasks/f/t1/file", 200, "text/plain", "Java 11 is required\n");
+
+        assertThat(terminal.run("run", file("crew")).errors()).contains("Java 11 is required");
+    }
+
+    @Test
+    void shouldWaitWhileARemovedWorkloadIsStopping() {
+        master.answer("DELETE " + KIND + "/demo", 200, "{}")
+                .answer("GET " + KIND + "/demo", 200, REPORT.formatted("STOPPING", 1))
+                .answer("GET " + KIND + "/demo", 200, "{\"state\":\"SUCCEEDED\",\"message\":\"Data kept.\"}");
+
+        assertThat(terminal.run("rm", "demo").output()).endsWith("  stopping (worker 1/2)\nData kept.\n");
+    }
+
+    @Test
+    void shouldPrintTheOtherLogsWhenASandboxIsMissing() {
+        master.answerNow("GET " + KIND + "/demo", 200, "{\"tasks\":[{\"id\":\"t0\"},{\"id\":\"t1\"}]}")
+                .answer("GET /moorage/v1/tasks/f/t1/file", 200, "text/plain", "hello\n");
+
+        var result = terminal.run("logs", "demo");
+        assertThat(result.output()).isEqualTo("t1 | hello\n");
+        assertThat(result.errors()).contains("task 't0'");
+    }
+
+    @Test
     void shouldNotRemoveAnAmbiguousId() {
         master.answer("GET " + KIND + "/web", 200, READY.replace("demo", "web"));
 

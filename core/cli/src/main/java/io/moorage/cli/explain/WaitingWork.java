@@ -51,9 +51,12 @@ public record WaitingWork(String plugin, JsonNode json) {
         if (waiting() == 0) {
             return lines;
         }
-        lines.add("%s requested, %s considered"
-                .formatted(
-                        wantsText(), Words.count(json.path("offersConsidered").asInt(), "offer")));
+        lines.add(wantsText() + " requested"
+                + (json.has("offersConsidered")
+                        ? ", %s considered"
+                                .formatted(Words.count(
+                                        json.path("offersConsidered").asInt(), "offer"))
+                        : ""));
         Json.elements(json.path("deciders"))
                 .forEach(decider -> lines.add("%s rejected %s: %s"
                         .formatted(

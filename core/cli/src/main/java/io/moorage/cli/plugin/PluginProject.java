@@ -87,6 +87,7 @@ public record PluginProject(String kind, Path directory) {
         try (var in = Objects.requireNonNull(PluginProject.class.getResourceAsStream(template + ".template"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("{{id}}", id())
+                    .replace("{{api}}", kind.equals("scheduler") ? "workload" : "api")
                     .replace("{{Name}}", classPrefix())
                     .replace("{{NAME}}", id().toUpperCase(Locale.ROOT).replace('-', '_'))
                     .replace("{{version}}", HostVersion.text());

@@ -26,12 +26,12 @@ public final class Services {
     }
 
     /** Whether the master has a service framework. */
-    boolean present() {
+    public boolean present() {
         return !master.get("/v2/info").notFound();
     }
 
     /** Returns false if the master has no service framework, or the caller may not use it. */
-    boolean accessible() {
+    public boolean accessible() {
         var info = master.get("/v2/info");
         return !info.notFound() && info.status() != HttpURLConnection.HTTP_FORBIDDEN;
     }

@@ -7,10 +7,10 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.definition.Definition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -67,28 +67,28 @@ public record KindClient(MasterClient master, String name, String plugin, String
     /**
      * Finds the workloads that {@code KIND:ID} or a plain ID refers to.
      *
+     * @param skipped the kinds that are not searched for a plain ID
      * @param unavailable receives the failure of each kind that cannot be searched
      */
-    public static List<WorkloadReport> search(MasterClient master, String text, Consumer<FailedException> unavailable) {
+    public static List<WorkloadReport> search(
+            MasterClient master, String text, Set<String> skipped, Consumer<FailedException> unavailable) {
         var found = new ArrayList<WorkloadReport>();
         for (var kind : all(master, unavailable)) {
             var prefix = kind.reference("");
             try {
                 if (text.startsWith(prefix)) {
                     kind.find(text.substring(prefix.length())).ifPresent(found::add);
-                } else if (!kind.hasOwnOutput() && !text.startsWith("/")) {
-                    kind.find(text).ifPresent(found::add);
+                } else if (!skipped.contains(kind.name)) {
+                    // The route ignores a leading slash, but '/web' must not match the ID 'web'.
+                    kind.find(text)
+                            .filter(one -> !text.startsWith("/") || one.id().equals(text))
+                            .ifPresent(found::add);
                 }
             } catch (FailedException failed) {
                 unavailable.accept(failed);
             }
         }
         return found;
-    }
-
-    /** Returns whether commands that name no kind print this kind in a format of its own. */
-    public boolean hasOwnOutput() {
-        return Definition.Kind.named(name) != Definition.Kind.OTHER;
     }
 
     public String reference(String id) {

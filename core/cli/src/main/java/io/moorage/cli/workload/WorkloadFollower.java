@@ -1,36 +1,67 @@
 package io.moorage.cli.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Prints the progress of a workload until it is ready or has finished.
  *
  * @param timeout the longest wait without progress
+ * @param errorLines returns the end of stderr for an entry of a report's tasks
  */
-public record WorkloadFollower(KindClient kind, Duration timeout, Consumer<String> print) {
+public record WorkloadFollower(
+        KindClient kind, Duration timeout, Consumer<String> print, Function<JsonNode, List<String>> errorLines) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     public WorkloadReport await(String id) throws InterruptedException {
+        var reference = kind.reference(id);
+        var workload =
+                poll(id, Set.of("ready", "succeeded", "failed")::contains).orElseGet(() -> kind.get(id));
+        if (workload.state().equals("failed")) {
+            var stderr = workload.list("tasks").stream()
+                    .filter(task -> task.path("state").asText().equals("TASK_FAILED"))
+                    .findFirst()
+                    .map(errorLines)
+                    .orElse(List.of());
+            throw FailedException.refused(
+                    "'%s' has failed.".formatted(reference),
+                    workload.progress()
+                            + (stderr.isEmpty() ? "" : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
+                    "Read the output with 'moor logs %s --stderr'.".formatted(reference));
+        }
+        print.accept(reference + ": " + workload.progress());
+        return workload;
+    }
+
+    /** Waits while the workload is stopping, and prints its message if it stays listed. */
+    public void awaitRemoval(String id) throws InterruptedException {
+        poll(id, state -> !state.equals("stopping"))
+                .map(WorkloadReport::message)
+                .filter(message -> !message.isEmpty())
+                .ifPresent(print);
+    }
+
+    /** Returns the first report in a final state, or empty once the workload no longer exists. */
+    private Optional<WorkloadReport> poll(String id, Predicate<String> isFinal) throws InterruptedException {
         var outage = new Outage(kind.master(), timeout, print);
         var reference = kind.reference(id);
         var printed = "";
         long progressAt = System.nanoTime();
         while (true) {
-            var workload = outage.bridge(() -> kind.get(id));
-            if (workload.state().equals("ready") || workload.state().equals("succeeded")) {
-                print.accept(reference + ": " + workload.progress());
-                return workload;
+            var found = outage.bridge(() -> kind.find(id));
+            if (found.isEmpty() || isFinal.test(found.get().state())) {
+                return found;
             }
-            if (workload.state().equals("failed")) {
-                throw FailedException.refused(
-                        "'%s' has failed.".formatted(reference),
-                        workload.progress(),
-                        "Read the output with 'moor logs %s --stderr'.".formatted(reference));
-            }
+            var workload = found.get();
             if (!workload.progress().equals(printed)) {
                 printed = workload.progress();
                 print.accept("  " + printed);

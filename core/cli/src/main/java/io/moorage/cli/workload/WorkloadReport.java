@@ -32,10 +32,13 @@ public record WorkloadReport(KindClient kind, JsonNode json) {
     }
 
     /** Returns the state and counts, such as {@code starting (head 1/1, worker 0/2)}. */
+    public String summary() {
+        return state() + (counts().isEmpty() ? "" : " (" + counts() + ")");
+    }
+
+    /** Returns the summary and the message. */
     public String progress() {
-        return state()
-                + (counts().isEmpty() ? "" : " (" + counts() + ")")
-                + (message().isEmpty() ? "" : ": " + message());
+        return summary() + (message().isEmpty() ? "" : ": " + message());
     }
 
     /** Returns one line for each endpoint and hint. */

@@ -1,0 +1,33 @@
+package io.moorage.cli;
+
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.cron.Jobs;
+import io.moorage.cli.definition.Definition;
+import io.moorage.cli.service.PlacedTask;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The native format of cron jobs, which {@code moor jobs} lists. */
+record CronAdapter(AskingVerb verb, MasterClient master) implements KindAdapter {
+    @Override
+    public Submission submission(Definition definition, Submission.Options options, Map<String, Definition> siblings) {
+        return new CronRun(verb, new Jobs(master), definition, siblings);
+    }
+
+    @Override
+    public List<WorkloadCommands> find(String id, boolean optional) {
+        return new Jobs(master)
+                .find(id).stream()
+                        .<WorkloadCommands>map(job -> new CronCommands(verb, master, job))
+                        .toList();
+    }
+
+    @Override
+    public Optional<PlacedTask> findFinishedTask(String id) {
+        return Jobs.nameIn(id)
+                .flatMap(new Jobs(master)::find)
+                .flatMap(job ->
+                        job.run(id).map(run -> PlacedTask.ended(id, job.frameworkId(), run.agentId(), run.how())));
+    }
+}
