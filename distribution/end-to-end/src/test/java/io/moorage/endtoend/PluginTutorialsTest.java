@@ -9,6 +9,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Executes every step of the plugin tutorials. */
 @EnabledOnOs(OS.LINUX)
@@ -16,7 +17,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("packaging")
 class PluginTutorialsTest {
     @ParameterizedTest
-    @CsvSource({"scheduler, hello", "isolator, guard", "resource-type, licenses"})
+    @ValueSource(strings = {"Crew", "CrewScheduler", "CrewSchedulerFactory"})
+    void shouldShowTheSourceOfTheExampleCrew(String name) throws IOException {
+        var source = Files.readString(
+                AuthorShell.ROOT.resolve("plugins/example-crew/src/main/java/io/moorage/crew/%s.java".formatted(name)));
+
+        assertThat(Files.readString(AuthorShell.ROOT.resolve("docs/your-first-workload-kind.md")))
+                .contains(source.replace("io.moorage.crew", "demo"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"scheduler, hello", "isolator, guard", "resource-type, licenses", "workload-kind, crew"})
     void shouldLeadFromAnEmptyDirectoryToARunningPlugin(String kind, String project) throws IOException {
         var tutorial =
                 Tutorial.read(Files.readString(AuthorShell.ROOT.resolve("docs/your-first-%s.md".formatted(kind))));
