@@ -3,6 +3,7 @@ package io.moorage.cron;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -21,6 +22,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
 final class CronScheduler extends TurnScheduler {
@@ -49,6 +51,11 @@ final class CronScheduler extends TurnScheduler {
     }
 
     @Override
+    protected void onIoEvent(Turn turn, IoEvent event) {
+        engine.onIo(turn, event);
+    }
+
+    @Override
     protected Response answer(Turn turn, Request request) {
         return api.handle(turn, request);
     }
@@ -66,11 +73,17 @@ final class CronScheduler extends TurnScheduler {
 
     @Override
     protected Map<String, String> violations(Turn turn) {
-        return Admission.violations(
+        var found = new TreeMap<>(Admission.violations(
                 turn.caller(),
                 engine.state().jobs().stream()
                         .map(each ->
-                                Map.entry(each.name().value(), each.definition().spec())));
+                                Map.entry(each.name().value(), each.definition().spec()))));
+        engine.state()
+                .jobs(turn.caller())
+                .forEach(job -> job.definition()
+                        .webhookViolation(turn.caller())
+                        .ifPresent(message -> found.putIfAbsent(job.name().value(), message)));
+        return found;
     }
 
     @Override

@@ -3,35 +3,19 @@ package io.moorage.cron;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Delete;
 import io.moorage.api.scheduler.SchedulerCall.Put;
-import io.moorage.testkit.SchedulerHost;
-import io.moorage.testkit.SimTask;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the framework does, as its users see it. Its time begins at midnight of 2026-01-01, UTC. */
-class ScenarioTest {
-    private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final String EVERY_MINUTE = "'schedule':'R/2026-01-01T00:01:00Z/PT1M'";
-
-    private final SchedulerHost host = new SchedulerHost(new CronSchedulerFactory(), 1);
-    private AgentId agent;
-
-    @BeforeEach
-    void prepare() {
-        agent = host.addAgent("a1", 10);
-    }
+class ScenarioTest extends CronScenario {
 
     @Test
     void shouldFireEachSlotOnceAndKeepHowItEnded() {
@@ -700,73 +684,6 @@ class ScenarioTest {
         assertThat(host.committed()).doesNotContainKey("history:a");
         assertThat(status("DELETE", "job/a")).isEqualTo(204);
         assertThat(host.committed()).isEmpty();
-    }
-
-    // ---- words of the tests ----------------------------------------------------------------------------------------
-
-    private void create(String name, String fields) {
-        var response = host.request("POST", "/v1/scheduler/iso8601", body(name, fields));
-        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(204);
-    }
-
-    private void depend(String name, String fields) {
-        var response = host.request("POST", "/v1/scheduler/dependency", body(name, fields));
-        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(204);
-    }
-
-    private static String body(String name, String fields) {
-        return "{'name':'%s','command':'run %s',%s}".formatted(name, name, fields);
-    }
-
-    private String refusal(String path, String fields) {
-        var response = host.request("POST", "/v1/scheduler/" + path, "{'command':'true',%s}".formatted(fields));
-        assertThat(response.status()).isEqualTo(400);
-        return SchedulerHost.json(response).get("message").asText();
-    }
-
-    private int status(String method, String path) {
-        return host.request(method, "/v1/scheduler/" + path, "").status();
-    }
-
-    private JsonNode job(String name) {
-        return host.get("/v1/scheduler/job/" + name);
-    }
-
-    private JsonNode explained(String name) {
-        return job(name + "?embed=moorage.explain").get("moorage.explain");
-    }
-
-    private JsonNode history(String name) {
-        return job(name + "?embed=moorage.explain").get("moorage.explain").get("history");
-    }
-
-    private List<String> history(String name, String field) {
-        return StreamSupport.stream(history(name).spliterator(), false)
-                .filter(entry -> entry.has(field))
-                .map(entry -> entry.get(field).asText())
-                .toList();
-    }
-
-    /** Offers, as soon as offers are wanted again, and starts what is launched. */
-    private SimTask onlyTask(String name) {
-        host.advance(Duration.ofMillis(10));
-        host.offer();
-        host.progress();
-        assertThat(host.live(name)).hasSize(1);
-        return host.live(name).get(0);
-    }
-
-    private void end(SimTask task, TaskState how) {
-        host.update(task.info().taskId(), how);
-    }
-
-    private void run(String name, TaskState how) {
-        assertThat(status("PUT", "job/" + name)).isEqualTo(204);
-        end(onlyTask(name), how);
-    }
-
-    private static String millis(String instant) {
-        return Long.toString(java.time.Instant.parse(instant).toEpochMilli());
     }
 
     private static List<String> keys(List<SchedulerCall> calls, Class<? extends SchedulerCall> type) {

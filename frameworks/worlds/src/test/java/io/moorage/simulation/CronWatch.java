@@ -68,7 +68,8 @@ final class CronWatch {
 
     int create(String job, String fields) {
         var body = "{\"name\":\"%s\",\"cpus\":0.1,\"mem\":16,%s}".formatted(job, fields.replace('\'', '"'));
-        return Http.send(cluster, CRON, "POST", "/v1/scheduler/iso8601", body).status();
+        var path = fields.contains("'parents'") ? "dependency" : "iso8601";
+        return Http.send(cluster, CRON, "POST", "/v1/scheduler/" + path, body).status();
     }
 
     int delete(String job) {
@@ -116,7 +117,7 @@ final class CronWatch {
         }
     }
 
-    private static JsonNode json(String text) {
+    static JsonNode json(String text) {
         try {
             return MAPPER.readTree(text);
         } catch (IOException e) {

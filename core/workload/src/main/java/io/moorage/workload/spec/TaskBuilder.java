@@ -43,6 +43,13 @@ public final class TaskBuilder {
         return this;
     }
 
+    /** Sets variables that override those of the specification, except for its secrets. */
+    public TaskBuilder overrideEnv(Map<String, String> variables) {
+        env.putAll(variables);
+        spec.secrets().env().keySet().forEach(env::remove);
+        return this;
+    }
+
     /** Requests host ports. The mappings are ignored on the host's network. */
     public TaskBuilder ports(Value.Ranges hostPorts, List<ContainerInfo.PortMapping> portMappings) {
         resources = resources.with(Resources.PORTS, hostPorts);

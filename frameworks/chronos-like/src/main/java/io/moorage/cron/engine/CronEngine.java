@@ -2,6 +2,7 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.WaitingWork;
@@ -30,18 +31,24 @@ public final class CronEngine {
      */
     public CronEngine(CronState state, Duration retryAfter, FrameworkInfo framework) {
         this.state = state;
-        var runs = new Runs(state, retryAfter);
-        var facts = new InstanceFacts(state, runs);
+        var runs = new Runs(state);
+        var attempts = new Attempts(state, runs, retryAfter);
+        var backfills = new Backfills(state);
+        var facts = new InstanceFacts(state, attempts);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
-        var slots = new Slots(state, runs);
-        steering = new Steering(state, slots, runs, reconciliation, framework);
+        var slots = new Slots(state, runs, backfills);
+        steering = new Steering(state, slots, runs, attempts, reconciliation, framework);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
-        commands = new Commands(state, runs, slots, steering);
+        commands = new Commands(state, runs, slots, backfills);
     }
 
     public void on(Turn turn, SchedulerEvent event) {
         dispatcher.on(turn, event);
+    }
+
+    public void onIo(Turn turn, IoEvent event) {
+        state.outbox().on(turn, event);
     }
 
     public void settle(Turn turn) {

@@ -10,6 +10,7 @@ import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.cron.model.JobName;
 import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.offer.OfferLedgers;
@@ -17,12 +18,12 @@ import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -38,15 +40,9 @@ import java.util.stream.Stream;
  * wait here until they are flushed into a batch, so that a turn that failed half way loses nothing: the next one carries them.
  */
 public final class CronState {
-    /** Of all jobs together, roughly: each is a record that the next leader reads before it can begin. */
-    static final int HISTORIES_ENTRIES_MAX = 500_000;
-    /** Of a job, however many there are. */
-    static final int HISTORY_ENTRIES_MIN = 5;
 
     private final Map<JobName, Job> jobs = new HashMap<>();
     private final Map<JobName, Set<JobName>> children = new TreeMap<>();
-    private final Map<JobName, History> histories = new HashMap<>();
-    private final Set<JobName> wholeHistories = new HashSet<>();
     private final Map<JobName, Map<String, Run>> runs = new HashMap<>();
     private final InstanceTracker<JobName, Instance> instances =
             new InstanceTracker<>(instance -> instance.run().job());
@@ -57,6 +53,10 @@ public final class CronState {
     private final Map<String, String> quarantine = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
     private final Waves waves = new Waves(writer);
+    private final Histories histories = new Histories(writer, quarantine);
+    private final WebhookOutbox outbox = new WebhookOutbox(writer);
+    private final BackfillActivity backfills = new BackfillActivity();
+    private final Alarms<JobName> lateness = new Alarms<>();
     private Set<JobName> touchedJobs = new LinkedHashSet<>();
     private Set<TaskId> touchedInstances = new LinkedHashSet<>();
     private int runCount;
@@ -111,7 +111,7 @@ public final class CronState {
     }
 
     public History history(JobName name) {
-        return histories.getOrDefault(name, History.NONE);
+        return histories.of(name);
     }
 
     /** Those that wait for their launch, in the order in which they were decided. */
@@ -138,6 +138,37 @@ public final class CronState {
 
     InstanceTracker<JobName, Instance> tracker() {
         return instances;
+    }
+
+    Histories histories() {
+        return histories;
+    }
+
+    WebhookOutbox outbox() {
+        return outbox;
+    }
+
+    BackfillActivity backfills() {
+        return backfills;
+    }
+
+    /** Returns the times at which jobs with a webhook become late. */
+    Alarms<JobName> lateness() {
+        return lateness;
+    }
+
+    /** Returns the launched runs of a job, followed by the waiting ones. */
+    List<Run> active(JobName name) {
+        var active = new ArrayList<Run>();
+        instances(name).forEach(instance -> active.add(instance.run()));
+        active.addAll(runs(name));
+        return active;
+    }
+
+    /** Changes the progress of an existing job. */
+    void update(JobName name, UnaryOperator<Progress> change) {
+        var job = job(name).orElseThrow();
+        put(job.with(change.apply(job.progress())));
     }
 
     LaunchQueue<Run> queue() {
@@ -174,7 +205,11 @@ public final class CronState {
         if (changed) {
             relate(Optional.ofNullable(before), Optional.of(job));
             writer.put(StateKey.job(job.name()), StateCodec.write(job.definition()));
-            runs(job.name()).forEach(this::enqueue);
+            runs(job.name()).forEach(queue::remove);
+            lateness.set(job.name(), Optional.empty());
+            requeue(job.name());
+        } else {
+            watchLateness(job);
         }
         if (before == null || !before.progress().equals(job.progress())) {
             putProgress(job);
@@ -213,49 +248,14 @@ public final class CronState {
         quarantine.remove(StateKey.progress(name));
         writer.delete(StateKey.job(name));
         writer.delete(StateKey.progress(name));
-        removeHistory(name);
+        histories.remove(name);
+        outbox.clear(name);
+        lateness.set(name, Optional.empty());
         touchedJobs.add(name);
     }
 
-    private void removeHistory(JobName name) {
-        var history = history(name);
-        histories.remove(name);
-        var whole = StateKey.wholeHistory(name);
-        if (wholeHistories.remove(name) || quarantine.remove(whole) != null) {
-            writer.delete(whole);
-        }
-        for (long number = 1; number <= Math.min(history.newest(), History.ENTRIES_MAX); number++) {
-            writer.delete(StateKey.history(name, History.place(number)));
-        }
-        for (int place = 0; place < History.ENTRIES_MAX && !quarantine.isEmpty(); place++) {
-            var key = StateKey.history(name, place);
-            if (quarantine.remove(key) != null) {
-                writer.delete(key);
-            }
-        }
-    }
-
     void tell(JobName name, HistoryEntry entry) {
-        var before = history(name);
-        var history = before.with(entry, historyEntriesMax());
-        histories.put(name, history);
-        for (long number = before.oldest(); number < history.oldest(); number++) {
-            writer.delete(StateKey.history(name, History.place(number)));
-        }
-        boolean whole = wholeHistories.remove(name);
-        if (whole) {
-            writer.delete(StateKey.wholeHistory(name));
-        }
-        for (int age = whole ? history.entries().size() - 1 : 0; age >= 0; age--) {
-            long number = history.newest() - age;
-            writer.put(
-                    StateKey.history(name, History.place(number)),
-                    StateCodec.write(history.entries().get(age), number));
-        }
-    }
-
-    private int historyEntriesMax() {
-        return Math.clamp(HISTORIES_ENTRIES_MAX / Math.max(1, jobs.size()), HISTORY_ENTRIES_MIN, History.ENTRIES_MAX);
+        histories.add(name, entry, jobs.size());
     }
 
     void put(Run run) {
@@ -267,6 +267,7 @@ public final class CronState {
         var siblings = runs.getOrDefault(run.job(), Map.of());
         if (siblings.remove(run.id()) != null) {
             runCount--;
+            backfills.remove(run);
         }
         if (siblings.isEmpty()) {
             runs.remove(run.job());
@@ -275,6 +276,7 @@ public final class CronState {
             ledgers.closeOthers(Set.of());
         }
         queue.remove(run);
+        requeue(run.job());
         if (!waves.remove(run)) {
             writer.delete(StateKey.run(run));
         }
@@ -288,6 +290,8 @@ public final class CronState {
 
     void remove(Instance instance) {
         instances.remove(instance);
+        backfills.remove(instance.run());
+        requeue(instance.run().job());
         touchedInstances.add(instance.taskId());
         writer.delete(StateKey.instance(instance.taskId()));
     }
@@ -340,16 +344,9 @@ public final class CronState {
     void restore(JobName name, Progress progress) {
         var job = job(name).orElseThrow(() -> new IllegalArgumentException("the job does not exist"));
         jobs.put(name, job.with(progress));
-    }
-
-    void restore(JobName name, History history) {
-        histories.put(name, history);
-    }
-
-    /** From the one record that it was once; what is told next makes it one record each. */
-    void restoreWhole(JobName name, History history) {
-        histories.put(name, history);
-        wholeHistories.add(name);
+        if (!progress.backfills().isEmpty()) {
+            backfills.wake(name);
+        }
     }
 
     void restore(Run run) {
@@ -389,23 +386,49 @@ public final class CronState {
                 runs.computeIfAbsent(run.job(), name -> new LinkedHashMap<>()).put(run.id(), run);
         if (before == null) {
             runCount++;
+            backfills.add(run);
         } else {
             queue.remove(before);
         }
-        enqueue(run);
+        requeue(run.job());
     }
 
-    private void enqueue(Run run) {
-        boolean highPriority = job(run.job())
-                .map(job -> job.definition().policy().highPriority())
-                .orElse(false);
-        // It ripens at the end of the turn, whether its time has come or not.
-        queue.set(run, 1, run.notBefore(), highPriority, Instant.MIN);
+    /** Queues the runs that may launch. Without overlap, that is the first one, and only if none is launched. */
+    private void requeue(JobName name) {
+        var job = jobs.get(name);
+        if (job == null) {
+            return;
+        }
+        watchLateness(job);
+        var waiting = runs.getOrDefault(name, Map.of()).values();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        var first = instances(name).isEmpty() ? Collections.min(waiting, Run.RETRIES_FIRST) : null;
+        for (var run : waiting) {
+            if (!job.policy().concurrent() && !run.equals(first)) {
+                queue.remove(run);
+            } else if (queue.count(run) == 0) {
+                // It ripens at the end of the turn, whether its time has come or not.
+                queue.set(run, 1, run.notBefore(), job.policy().highPriority(), Instant.MIN);
+            }
+        }
+    }
+
+    private void watchLateness(Job job) {
+        if (job.policy().webhook().isPresent()) {
+            lateness.set(job.name(), Notifications.lateAt(job, runs(job.name())));
+        }
     }
 
     private Optional<Instance> keep(Instance instance) {
         touchedInstances.add(instance.taskId());
-        return instances.put(instance);
+        var before = instances.put(instance);
+        if (before.isEmpty()) {
+            backfills.add(instance.run());
+            requeue(instance.run().job());
+        }
+        return before;
     }
 
     private void relate(Optional<Job> before, Optional<Job> after) {

@@ -20,18 +20,30 @@ final class Explanation {
                             instance.agentId().value(),
                             instance.host(),
                             instance.taskId().value(),
-                            condition(instance, reconciliation)));
+                            condition(state, instance, reconciliation)));
         }
-        for (var run : state.runs(job.name())) {
+        var launchable = state.runs(job.name()).stream()
+                .filter(run -> state.queue().count(run) > 0)
+                .toList();
+        for (var run : launchable) {
             sentences.add(
                     run.notBefore().isAfter(now)
                             ? "The run scheduled for %s will be retried at %s (failed attempts: %d)."
                                     .formatted(run.due(), run.notBefore(), run.attempt())
                             : "The run scheduled for %s is waiting for a matching offer.".formatted(run.due()));
         }
-        if (!state.runs(job.name()).isEmpty()) {
+        if (!launchable.isEmpty()) {
             state.ledgers().of(job.definition().demand()).ifPresent(ledger -> sentences.addAll(ledger.sentences()));
         }
+        int queued = state.runs(job.name()).size() - launchable.size();
+        if (queued > 0) {
+            sentences.add("Runs waiting for an earlier run to finish: %d.".formatted(queued));
+        }
+        for (var backfill : job.progress().backfills()) {
+            sentences.add(
+                    "The slots from %s to %s have yet to be backfilled.".formatted(backfill.next(), backfill.until()));
+        }
+        state.outbox().error(job.name()).ifPresent(error -> sentences.add("The last webhook call failed: " + error));
         return sentences;
     }
 
@@ -49,17 +61,26 @@ final class Explanation {
                         .orElse("No more runs are scheduled.");
             case Trigger.Dependent dependent ->
                 "The job runs after its parents %s succeed. Succeeded since the last run: %s."
-                        .formatted(dependent.parents(), job.progress().succeeded());
+                        .formatted(
+                                dependent.parents(),
+                                job.progress().succeeded().stream()
+                                        .map(Progress.ParentSuccess::parent)
+                                        .distinct()
+                                        .sorted()
+                                        .toList());
         };
     }
 
-    private static String condition(Instance instance, Reconciliation<Instance> reconciliation) {
+    private static String condition(CronState state, Instance instance, Reconciliation<Instance> reconciliation) {
         if (!reconciliation.settled(instance)) {
             return "; the agent has not reregistered since this master became leader";
         }
         if (instance.unreachableSince().isPresent()) {
-            return "; the agent has been unreachable since "
-                    + instance.unreachableSince().get();
+            return "; the agent has been unreachable since %s. The attempt counts as lost at %s. If the host is down for good, run 'moor mark-gone %s'"
+                    .formatted(
+                            instance.unreachableSince().get(),
+                            Deadlines.of(state, instance).orElseThrow(),
+                            instance.agentId().value());
         }
         if (instance.stopping().isPresent()) {
             return " and is being killed";

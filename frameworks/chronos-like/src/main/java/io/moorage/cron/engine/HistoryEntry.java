@@ -19,7 +19,8 @@ public sealed interface HistoryEntry {
             Instant endedAt,
             Outcome outcome,
             Optional<ExitStatus> exit,
-            String message)
+            String message,
+            long elements)
             implements HistoryEntry {
         /** Longer messages of agents are cut, so that a history stays small. */
         public static final int MESSAGE_LENGTH_MAX = 512;
@@ -56,6 +57,7 @@ public sealed interface HistoryEntry {
                 "The previous run was still active (running, or waiting for an offer or a retry) and 'concurrent' is false."),
         TOGETHER(
                 "Several runs were overdue at once, for example after an outage. An earlier run took precedence because 'concurrent' is false."),
+        SUPERSEDED("A later run was also due, and 'missedRuns' is 'latest' or 'overlap' is 'replace'."),
         DISABLED("The job was disabled."),
         TOO_MANY("The limit on pending and active runs was reached."),
         CANCELLED("The run was cancelled before launch."),

@@ -12,6 +12,7 @@ import java.util.Optional;
  *
  * @param location the agent's attributes that constraints compare between tasks
  * @param stopping why we want it gone; absent if we do not, never undone
+ * @param elements the number of processed elements that the task has reported
  */
 public record Instance(
         TaskId taskId,
@@ -22,14 +23,21 @@ public record Instance(
         Instant stagedAt,
         Optional<Instant> startedAt,
         Optional<Instant> unreachableSince,
-        Optional<Stop> stopping)
+        Optional<Stop> stopping,
+        long elements)
         implements LaunchedTask {
 
     /** Why a task is ended before its own end. */
     public enum Stop {
         KILLED,
         TIMED_OUT,
-        STAGED_TOO_LONG
+        STAGED_TOO_LONG,
+        REPLACED;
+
+        /** Returns whether the whole run is unwanted, not just this attempt. */
+        boolean cancelsRun() {
+            return this == KILLED || this == REPLACED;
+        }
     }
 
     public boolean running() {
@@ -46,11 +54,13 @@ public record Instance(
                 stagedAt,
                 Optional.of(startedAt.orElse(at)),
                 Optional.empty(),
-                stopping);
+                stopping,
+                elements);
     }
 
     Instance reachable() {
-        return new Instance(taskId, run, agentId, host, location, stagedAt, startedAt, Optional.empty(), stopping);
+        return new Instance(
+                taskId, run, agentId, host, location, stagedAt, startedAt, Optional.empty(), stopping, elements);
     }
 
     Instance unreachableSince(Instant at) {
@@ -63,7 +73,8 @@ public record Instance(
                 stagedAt,
                 startedAt,
                 Optional.of(unreachableSince.orElse(at)),
-                stopping);
+                stopping,
+                elements);
     }
 
     Instance stopping(Stop why) {
@@ -76,6 +87,13 @@ public record Instance(
                 stagedAt,
                 startedAt,
                 unreachableSince,
-                Optional.of(stopping.orElse(why)));
+                Optional.of(stopping.filter(old -> old == Stop.TIMED_OUT || old.cancelsRun())
+                        .orElse(why)),
+                elements);
+    }
+
+    Instance plusElements(long more) {
+        return new Instance(
+                taskId, run, agentId, host, location, stagedAt, startedAt, unreachableSince, stopping, elements + more);
     }
 }

@@ -8,11 +8,11 @@ import io.moorage.workload.task.InstanceListener;
 /** What facts about launched runs mean. */
 final class InstanceFacts implements InstanceListener<Instance> {
     private final CronState state;
-    private final Runs runs;
+    private final Attempts attempts;
 
-    InstanceFacts(CronState state, Runs runs) {
+    InstanceFacts(CronState state, Attempts attempts) {
         this.state = state;
-        this.runs = runs;
+        this.attempts = attempts;
     }
 
     @Override
@@ -30,7 +30,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void ended(Turn turn, Instance instance, TaskStatus status) {
-        runs.ended(turn, instance, status);
+        attempts.ended(turn, instance, status);
     }
 
     @Override

@@ -16,6 +16,10 @@ public record Job(JobDefinition definition, Progress progress) {
         return definition.name();
     }
 
+    public JobDefinition.Policy policy() {
+        return definition.policy();
+    }
+
     public boolean disabled() {
         return definition.policy().disabled();
     }

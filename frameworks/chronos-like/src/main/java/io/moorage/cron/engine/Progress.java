@@ -2,37 +2,69 @@ package io.moorage.cron.engine;
 
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.Webhook;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * How far a job has come.
+ * The part of a job's state that its runs change.
  *
- * @param decidedUntil what came of every slot up to this time is decided
- * @param succeeded the parents that have succeeded since the last run
+ * @param decidedUntil every slot up to this time has a run, a backfill or a history entry
+ * @param succeeded the successes of parents that have not started a run yet, oldest first
+ * @param lastOrigin the origin of the run that finished last, which a manual run repeats
+ * @param alerts the webhook conditions that have begun and not ended
  */
-public record Progress(Counters counters, Instant decidedUntil, SortedSet<JobName> succeeded) {
+public record Progress(
+        Counters counters,
+        Instant decidedUntil,
+        List<ParentSuccess> succeeded,
+        Origin lastOrigin,
+        List<Backfill> backfills,
+        Set<Webhook.Event> alerts) {
+    /** A successful run of a parent, with its {@link Origin#forks}. */
+    public record ParentSuccess(JobName parent, Map<JobName, String> forks) {}
+
     public Progress {
-        succeeded = succeeded.isEmpty()
-                ? Collections.emptySortedSet()
-                : Collections.unmodifiableSortedSet(new TreeSet<>(succeeded));
+        succeeded = List.copyOf(succeeded);
+        backfills = List.copyOf(backfills);
+        alerts = Set.copyOf(alerts);
     }
 
     static Progress from(Instant decidedUntil, Counters counters) {
-        return new Progress(counters, decidedUntil, Collections.emptySortedSet());
+        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of());
     }
 
     Progress with(Counters changed) {
-        return new Progress(changed, decidedUntil, succeeded);
+        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts);
     }
 
-    Progress decidedUntil(Instant at) {
-        return new Progress(counters, at, succeeded);
+    Progress decidedUntil(Instant changed) {
+        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts);
     }
 
-    Progress succeeded(SortedSet<JobName> parents) {
-        return new Progress(counters, decidedUntil, parents);
+    Progress succeeded(List<ParentSuccess> changed) {
+        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts);
+    }
+
+    Progress lastOrigin(Origin changed) {
+        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts);
+    }
+
+    Progress backfills(List<Backfill> changed) {
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts);
+    }
+
+    Progress alerts(Set<Webhook.Event> changed) {
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed);
+    }
+
+    /** Drops the successes of jobs that are no longer parents. */
+    Progress retainParents(Set<JobName> parents) {
+        return succeeded(succeeded.stream()
+                        .filter(success -> parents.contains(success.parent()))
+                        .toList())
+                .lastOrigin(parents.isEmpty() ? Origin.NONE : lastOrigin);
     }
 }

@@ -2,6 +2,8 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.TaskId;
 import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.RunInput;
+import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -15,28 +17,43 @@ import java.util.regex.Pattern;
  * @param slot whether it came of a slot: as long as it or its instance is recorded, that says that the slot is decided
  * @param mark tells runs apart that share job and time
  * @param attempt 0 for the first
- * @param arguments added to the command of this run alone
  * @param notBefore when it may be launched
  */
 public record Run(
-        JobName job, Instant due, boolean slot, String mark, int attempt, String arguments, Instant notBefore) {
+        JobName job,
+        Instant due,
+        boolean slot,
+        String mark,
+        int attempt,
+        RunInput input,
+        Origin origin,
+        Instant notBefore) {
     /** Those that waited longest first, and those of one {@link Waves.Wave} together. */
     static final Comparator<Run> ORDER = Comparator.comparing(Run::notBefore)
             .thenComparing(Run::due)
             .thenComparing(Run::mark)
             .thenComparing(Run::job);
 
+    /** The order of one job's runs if they must not overlap. */
+    static final Comparator<Run> RETRIES_FIRST =
+            Comparator.comparing((Run run) -> run.attempt == 0).thenComparing(ORDER);
+
     private static final Pattern TASK_ID = Pattern.compile(
             "ct\\.(?<due>\\d{1,18})\\.(?<attempt>\\d{1,9})\\.(?<job>.{1," + JobName.LENGTH_MAX + "})\\.(?<mark>\\w+)");
 
     /** The first attempt for a slot. */
     static Run ofSlot(JobName job, Instant due, String mark, Instant now) {
-        return new Run(job, due, true, mark, 0, "", now);
+        return new Run(job, due, true, mark, 0, RunInput.NONE, Origin.NONE, now);
     }
 
-    /** The first attempt because somebody wants it. */
-    static Run ofWish(JobName job, String mark, String arguments, Instant now) {
-        return new Run(job, now, false, mark, 0, arguments, now);
+    /** Returns the first attempt of a manual, dependent or backfill run. */
+    static Run unscheduled(Turn turn, JobName job, Instant due, RunInput input, Origin origin) {
+        return new Run(job, due, false, turn.entropy().hex(), 0, input, origin, turn.now());
+    }
+
+    /** Returns whether the run belongs to a backfill of its job or of an ancestor. */
+    boolean backfill() {
+        return origin.backfill().isPresent();
     }
 
     String id() {
@@ -45,7 +62,7 @@ public record Run(
 
     /** Chronos' four parts, without the colons and slashes that paths of sandboxes cannot have. */
     TaskId taskId() {
-        return new TaskId("ct." + due.toEpochMilli() + "." + attempt + "." + job.value() + "." + mark);
+        return new TaskId("ct." + due.toEpochMilli() + "." + attempt + "." + job.inTaskId() + "." + mark);
     }
 
     /** The run of a slot, as far as the id of its task tells. */
@@ -53,27 +70,28 @@ public record Run(
         var parts = TASK_ID.matcher(taskId);
         return parts.matches()
                 ? Optional.of(new Run(
-                        new JobName(parts.group("job")),
+                        JobName.fromTaskId(parts.group("job")),
                         Instant.ofEpochMilli(Long.parseLong(parts.group("due"))),
                         true,
                         parts.group("mark"),
                         Integer.parseInt(parts.group("attempt")),
-                        "",
+                        RunInput.NONE,
+                        Origin.NONE,
                         Instant.EPOCH))
                 : Optional.empty();
     }
 
     /** The same attempt under a task id of its own. */
     Run anew(String otherMark) {
-        return new Run(job, due, slot, otherMark, attempt, arguments, notBefore);
+        return new Run(job, due, slot, otherMark, attempt, input, origin, notBefore);
     }
 
     /** The same attempt at another time. */
     Run at(Instant earliest) {
-        return new Run(job, due, slot, mark, attempt, arguments, earliest);
+        return new Run(job, due, slot, mark, attempt, input, origin, earliest);
     }
 
     Run again(Instant at) {
-        return new Run(job, due, slot, mark, attempt + 1, arguments, at);
+        return new Run(job, due, slot, mark, attempt + 1, input, origin, at);
     }
 }

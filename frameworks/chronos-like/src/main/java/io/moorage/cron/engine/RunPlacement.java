@@ -4,6 +4,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
+import io.moorage.cron.model.UrlCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Launchable;
@@ -89,10 +90,14 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                 turn.now(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                0));
+        new Notifications(state).launched(turn, run);
         var job = job(run);
         return new TaskBuilder(job.spec(), environment(job, run))
-                .command(job.spec().command().append(run.arguments()))
+                .overrideEnv(run.input().parameters())
+                .command(UrlCommand.resolve(job.spec().command())
+                        .append(run.input().arguments()))
                 .build(run.taskId(), job.name().value(), offer.agentId());
     }
 
@@ -104,6 +109,9 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
         environment.put("CHRONOS_JOB_NAME", job.name().value());
         environment.put("CHRONOS_JOB_OWNER", job.labels().owner());
         environment.put("CHRONOS_JOB_RUN_TIME", Long.toString(run.due().toEpochMilli()));
+        run.origin()
+                .rootTime()
+                .ifPresent(at -> environment.put("MOORAGE_ROOT_RUN_TIME", Long.toString(at.toEpochMilli())));
         environment.put("CHRONOS_JOB_RUN_ATTEMPT", Integer.toString(run.attempt()));
         environment.put(
                 "CHRONOS_RESOURCE_CPU", Double.toString(job.spec().sizes().cpus()));

@@ -3,6 +3,7 @@ package io.moorage.cron.engine;
 import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.HistoryEntry.Reason;
 import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.Overlap;
 import io.moorage.cron.model.Trigger.Scheduled;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
@@ -31,11 +32,15 @@ final class Slots {
 
     private final CronState state;
     private final Runs runs;
+    private final Backfills backfills;
+    private final Notifications notifications;
     private final Alarms<JobName> next = new Alarms<>();
 
-    Slots(CronState state, Runs runs) {
+    Slots(CronState state, Runs runs, Backfills backfills) {
         this.state = state;
         this.runs = runs;
+        this.backfills = backfills;
+        notifications = new Notifications(state);
     }
 
     void decide(Turn turn) {
@@ -56,78 +61,114 @@ final class Slots {
         state.takeTouchedJobs().forEach(name -> next.set(name, state.job(name).flatMap(Job::nextSlot)));
     }
 
-    /** All slots of a job that have passed. */
-    private int decide(Turn turn, Job job) {
-        var scheduled = (Scheduled) job.definition().trigger();
+    /** Decides the due slots of one job ahead of the others, before an edit. */
+    void decideDue(Turn turn, JobName name) {
+        state.job(name)
+                .filter(job ->
+                        job.nextSlot().filter(slot -> !slot.isAfter(turn.now())).isPresent())
+                .ifPresent(job -> decide(turn, job));
+    }
+
+    /** Decides all due slots of a job, and returns the cost. */
+    private int decide(Turn turn, Job due) {
+        var job = due;
         int cost = job.name().value().length();
-        var until = job.progress().decidedUntil();
-        var late = turn.now().minus(max(scheduled.epsilon(), EPSILON_MIN)).minusMillis(1);
-        var slot = scheduled.schedule().next(until);
-        var restoredAt = state.restoredAt();
-        if (slot.isPresent() && !slot.get().isAfter(restoredAt)) {
-            miss(
-                    job,
-                    slot.get(),
-                    restoredAt,
-                    scheduled.schedule().count(until, restoredAt, MISSED_COUNTED_MAX),
-                    Reason.RESTORED);
-            until = restoredAt;
-            cost += MISSED_COST;
-            slot = scheduled.schedule().next(until);
-        }
-        if (slot.isPresent() && !slot.get().isAfter(late)) {
-            miss(job, slot.get(), late, scheduled.schedule().count(until, late, MISSED_COUNTED_MAX), Reason.LATE);
-            until = late;
-            cost += MISSED_COST;
-            slot = scheduled.schedule().next(until);
-        }
-        boolean begun = false;
+        var slot = job.nextSlot();
         while (slot.isPresent() && !slot.get().isAfter(turn.now())) {
-            boolean together = begun;
-            var obstacle = runs.obstacle(job)
-                    .map(reason -> together && reason == Reason.CONCURRENT ? Reason.TOGETHER : reason);
-            if (obstacle.isPresent()) {
-                // It stands in the way of all that have passed.
-                long count = scheduled.schedule().count(until, turn.now(), MISSED_COUNTED_MAX);
-                until = count == 1 ? slot.get() : turn.now();
-                miss(job, slot.get(), until, count, obstacle.get());
-                cost += MISSED_COST;
-            } else {
-                until = slot.get();
-                state.begin(turn, job.name(), until);
-                state.decided(job, until);
-                begun = true;
-                cost += RUN_COST;
-            }
-            slot = scheduled.schedule().next(until);
+            cost += decideFrom(turn, job, slot.get());
+            job = state.job(job.name()).orElseThrow();
+            slot = job.nextSlot();
         }
         if (slot.isEmpty()) {
             // Chronos too kept a job whose last slot had passed, disabled.
-            var done = state.job(job.name()).orElseThrow();
-            var disabled = done.definition().asDisabled();
-            state.put(done.with(disabled));
+            var disabled = job.definition().asDisabled();
+            state.put(job.with(disabled));
             cost += RECORD_COST + StateCodec.write(disabled).toString().length();
         }
         next.set(job.name(), slot);
         return cost;
     }
 
-    private void miss(Job job, Instant first, Instant last, long count, Reason reason) {
-        runs.missed(job.name(), new Missed(first, last, count, reason));
-        state.put(job.with(job.progress().decidedUntil(last)));
+    /** Decides the given slot, and any later ones with the same result. */
+    private int decideFrom(Turn turn, Job job, Instant slot) {
+        if (!slot.isAfter(state.restoredAt())) {
+            return skip(turn, job, slot, state.restoredAt(), Reason.RESTORED);
+        }
+        var late = turn.now().minus(max(trigger(job).epsilon(), EPSILON_MIN)).minusMillis(1);
+        return switch (job.policy().missedRuns()) {
+            case SKIP -> slot.isAfter(late) ? start(turn, job, slot) : skip(turn, job, slot, late, Reason.LATE);
+            case LATEST ->
+                lastDue(turn, job, slot).equals(slot)
+                        ? start(turn, job, slot)
+                        : skip(turn, job, slot, lastDue(turn, job, slot).minusMillis(1), Reason.SUPERSEDED);
+            case ALL -> catchUp(turn, job, slot, !slot.isAfter(late));
+        };
+    }
+
+    /** Turns overdue slots into a backfill. Unless runs may overlap, new slots join it so that the order is kept. */
+    private int catchUp(Turn turn, Job job, Instant slot, boolean late) {
+        boolean serial = !job.policy().concurrent();
+        if (!serial || !backfills.extend(turn, job, trigger(job))) {
+            if (!late && lastDue(turn, job, slot).equals(slot)) {
+                return start(turn, job, slot);
+            }
+            if (!backfills.add(job, Backfill.of(trigger(job), slot, turn.now(), turn.now()))) {
+                return skip(turn, job, slot, turn.now(), Reason.TOO_MANY);
+            }
+            notifications.late(turn, job.name(), slot, "It is catching up on missed runs.");
+        }
+        state.update(job.name(), progress -> progress.decidedUntil(turn.now()));
+        return MISSED_COST + RECORD_COST * job.progress().backfills().size();
+    }
+
+    private int start(Turn turn, Job job, Instant slot) {
+        int replaced = job.policy().overlap() == Overlap.REPLACE
+                ? state.active(job.name()).size()
+                : 0;
+        var last = job.policy().overlap() == Overlap.REPLACE ? lastDue(turn, job, slot) : slot;
+        if (last.isAfter(slot)) {
+            return skip(turn, job, slot, last.minusMillis(1), Reason.SUPERSEDED);
+        }
+        var obstacle = runs.admit(job);
+        if (obstacle.isPresent()) {
+            boolean together = obstacle.get() == Reason.CONCURRENT
+                    && state.runs(job.name()).stream()
+                            .anyMatch(run -> run.slot()
+                                    && run.attempt() == 0
+                                    && run.notBefore().equals(turn.now()));
+            return skip(turn, job, slot, lastDue(turn, job, slot), together ? Reason.TOGETHER : obstacle.get());
+        }
+        state.begin(turn, job.name(), slot);
+        state.decided(job, slot);
+        return RUN_COST + replaced * MISSED_COST;
+    }
+
+    private int skip(Turn turn, Job job, Instant first, Instant last, Reason reason) {
+        long count = trigger(job).schedule().count(job.progress().decidedUntil(), last, MISSED_COUNTED_MAX);
+        runs.skip(turn, job.name(), new Missed(first, last, count, reason));
+        state.update(job.name(), progress -> progress.decidedUntil(last));
+        return MISSED_COST;
+    }
+
+    private static Instant lastDue(Turn turn, Job job, Instant slot) {
+        return trigger(job).schedule().last(slot, turn.now());
+    }
+
+    private static Scheduled trigger(Job job) {
+        return (Scheduled) job.definition().trigger();
     }
 
     /** What passed while the job was disabled, told when it is enabled again. */
     void tellDisabled(Turn turn, Job job) {
         if (job.disabled() && job.definition().trigger() instanceof Scheduled scheduled) {
             var since = job.progress().decidedUntil();
-            var until = Commands.before(turn);
+            var until = turn.now().minusMillis(1);
             long count = scheduled.schedule().count(since, until, MISSED_COUNTED_MAX);
             scheduled
                     .schedule()
                     .next(since)
                     .filter(first -> count > 0)
-                    .ifPresent(first -> runs.missed(job.name(), new Missed(first, until, count, Reason.DISABLED)));
+                    .ifPresent(first -> state.tell(job.name(), new Missed(first, until, count, Reason.DISABLED)));
         }
     }
 

@@ -15,18 +15,17 @@ import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.HistoryEntry.Reason;
 import io.moorage.cron.engine.Waves.Wave;
-import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
+import io.moorage.cron.model.RunInput;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** Writes and reads the stored records: JSON, each with its version in {@code v}. What cannot be read is thrown as it is. */
 final class StateCodec {
@@ -59,18 +58,11 @@ final class StateCodec {
     }
 
     static ObjectNode write(Progress progress) {
-        var json = begin(VERSION);
-        progress.counters().write(json);
-        time(json, "decidedUntil", progress.decidedUntil());
-        var succeeded = json.putArray("succeeded");
-        progress.succeeded().forEach(parent -> succeeded.add(parent.value()));
-        return json;
+        return ProgressCodec.write(begin(VERSION), progress);
     }
 
     static Progress readProgress(ObjectNode json) {
-        var succeeded = new TreeSet<JobName>();
-        json.get("succeeded").forEach(parent -> succeeded.add(new JobName(parent.textValue())));
-        return new Progress(Counters.read(json), time(json, "decidedUntil"), succeeded);
+        return ProgressCodec.read(json);
     }
 
     static ObjectNode write(Run run) {
@@ -82,7 +74,9 @@ final class StateCodec {
         }
         json.put("mark", run.mark());
         json.put("attempt", run.attempt());
-        json.put("arguments", run.arguments());
+        json.put("arguments", run.input().arguments());
+        StoredJson.texts(json, "parameters", run.input().parameters());
+        ProgressCodec.writeOrigin(json, run.origin());
         time(json, "notBefore", run.notBefore());
         return json;
     }
@@ -94,7 +88,8 @@ final class StateCodec {
                 json.path("slot").asBoolean(), // once the job's progress alone said so
                 text(json, "mark"),
                 json.path("attempt").asInt(),
-                text(json, "arguments"),
+                readInput(json),
+                ProgressCodec.readOrigin(json),
                 time(json, "notBefore"));
     }
 
@@ -121,9 +116,12 @@ final class StateCodec {
         if (run.slot()) {
             json.put("slot", true);
         }
-        if (!run.arguments().isEmpty()) {
-            json.put("arguments", run.arguments());
+        if (!run.input().arguments().isEmpty()) {
+            json.put("arguments", run.input().arguments());
         }
+        StoredJson.texts(json, "parameters", run.input().parameters());
+        ProgressCodec.writeOrigin(json, run.origin());
+        writeElements(json, instance.elements());
         time(json, "notBefore", run.notBefore());
         json.put("agentId", instance.agentId().value());
         json.put("host", instance.host());
@@ -145,7 +143,8 @@ final class StateCodec {
                 time(json, "stagedAt"),
                 optionalTime(json, "startedAt"),
                 optionalTime(json, "unreachableSince"),
-                Optional.ofNullable(json.get("stopping")).map(why -> Instance.Stop.valueOf(why.textValue())));
+                Optional.ofNullable(json.get("stopping")).map(why -> Instance.Stop.valueOf(why.textValue())),
+                json.path("elements").asLong());
     }
 
     private static Run readRun(TaskId taskId, JsonNode json) {
@@ -157,7 +156,8 @@ final class StateCodec {
                 json.path("slot").asBoolean(),
                 named.mark(),
                 named.attempt(),
-                json.path("arguments").asText(),
+                readInput(json),
+                ProgressCodec.readOrigin(json),
                 time(json, "notBefore"));
     }
 
@@ -187,6 +187,7 @@ final class StateCodec {
         json.put("outcome", ended.outcome().name());
         ended.exit().ifPresent(exit -> write(json, exit));
         json.put("message", ended.message());
+        writeElements(json, ended.elements());
     }
 
     private static void write(ObjectNode json, ExitStatus exit) {
@@ -232,7 +233,8 @@ final class StateCodec {
                 time(json, "endedAt"),
                 Outcome.valueOf(text(json, "outcome")),
                 readExit(json),
-                text(json, "message"));
+                text(json, "message"),
+                json.path("elements").asLong());
     }
 
     private static Optional<ExitStatus> readExit(JsonNode json) {
@@ -246,5 +248,15 @@ final class StateCodec {
             return Optional.of(new ExitStatus.OutOfMemory());
         }
         return json.has("exitUnknown") ? Optional.of(new ExitStatus.Unknown()) : Optional.empty();
+    }
+
+    private static RunInput readInput(JsonNode json) {
+        return new RunInput(json.path("arguments").asText(), StoredJson.texts(json, "parameters"));
+    }
+
+    private static void writeElements(ObjectNode json, long elements) {
+        if (elements > 0) {
+            json.put("elements", elements);
+        }
     }
 }

@@ -13,6 +13,7 @@ final class StateKey {
     static final String RUN = "run:";
     static final String INSTANCE = "instance:";
     static final String WAVE = "wave:";
+    static final String WEBHOOK = "webhook:";
 
     private StateKey() {}
 

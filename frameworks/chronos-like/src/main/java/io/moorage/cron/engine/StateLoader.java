@@ -25,7 +25,7 @@ public final class StateLoader {
         var loader = new StateLoader(now);
         // In the order of their keys: a job is there before its progress.
         new StateReader(StateCodec.VERSION_MAX, loader.state::quarantine).readJson(stored, loader::restore);
-        loader.histories.forEach((name, entries) -> loader.state.restore(name, History.of(entries)));
+        loader.histories.forEach((name, entries) -> loader.state.histories().restore(name, History.of(entries)));
         loader.state.restored();
         return loader.state;
     }
@@ -40,6 +40,7 @@ public final class StateLoader {
             case StateKey.RUN -> state.restore(StateCodec.readRun(json));
             case StateKey.INSTANCE -> state.restore(StateCodec.readInstance(new TaskId(rest), json));
             case StateKey.WAVE -> state.restore(StateCodec.readWave(json));
+            case StateKey.WEBHOOK -> state.outbox().restore(json);
             default -> throw new IllegalArgumentException("unknown record key");
         }
     }
@@ -47,7 +48,7 @@ public final class StateLoader {
     private void restoreHistory(String rest, ObjectNode json) {
         int colon = rest.indexOf(':');
         if (colon < 0) {
-            state.restoreWhole(new JobName(rest), StateCodec.readWholeHistory(json));
+            state.histories().restoreWhole(new JobName(rest), StateCodec.readWholeHistory(json));
         } else {
             var entry = StateCodec.readEntry(json);
             histories

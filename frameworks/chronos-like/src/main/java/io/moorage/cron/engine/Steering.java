@@ -2,17 +2,13 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
-import io.moorage.api.TaskId;
-import io.moorage.cron.engine.Instance.Stop;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
-import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,24 +18,31 @@ import java.util.stream.Stream;
 
 /** The end of every turn: slots are decided, what takes too long is ended, offers are wanted or not, one timer is set. */
 final class Steering implements EventDispatcher.Planner {
-    static final Duration STAGING_MAX = Duration.ofMinutes(5);
-    /** For how long a run on an agent that cannot be reached holds its job up. */
-    static final Duration UNREACHABLE_MAX = Duration.ofMinutes(10);
 
     private final CronState state;
     private final Slots slots;
     private final Runs runs;
     private final Reconciliation<Instance> reconciliation;
-    private final Alarms<TaskId> deadlines = new Alarms<>();
+    private final Deadlines deadlines;
+    private final Backfills backfills;
+    private final Notifications notifications;
     private final OfferDemand demand;
     private final WakeTimer timer = new WakeTimer();
 
     Steering(
-            CronState state, Slots slots, Runs runs, Reconciliation<Instance> reconciliation, FrameworkInfo framework) {
+            CronState state,
+            Slots slots,
+            Runs runs,
+            Attempts attempts,
+            Reconciliation<Instance> reconciliation,
+            FrameworkInfo framework) {
         this.state = state;
         this.slots = slots;
         this.runs = runs;
         this.reconciliation = reconciliation;
+        deadlines = new Deadlines(state, runs, attempts, reconciliation);
+        backfills = new Backfills(state);
+        notifications = new Notifications(state);
         demand = new OfferDemand(framework, state.roles());
     }
 
@@ -77,81 +80,40 @@ final class Steering implements EventDispatcher.Planner {
         new RunPlacement(state, turn, offers).run(wanted);
     }
 
-    void stop(Turn turn, Instance instance, Stop why) {
-        state.put(instance.stopping(why));
-        if (reconciliation.subscribed()) {
-            turn.kill(instance);
-        }
-    }
-
     void settle(Turn turn) {
         reconciliation.settle(turn);
         runs.cancelOutdated();
         if (state.outdatedRuns().isEmpty()) {
             slots.decide(turn);
         }
-        expire(turn);
+        deadlines.settle(turn);
+        backfills.settle(turn);
+        notifications.settle(turn);
+        var kills = runs.takeKills();
         state.queue().ripen(turn.now());
         if (reconciliation.subscribed()) {
+            kills.forEach(turn::kill);
             demand.settle(turn, state.queue());
         }
+        state.outbox().send(turn, notifications::webhook);
         setTimer(turn);
         state.flush(turn);
     }
 
-    private void expire(Turn turn) {
-        watch();
-        for (var id = deadlines.due(turn.now()); id.isPresent(); id = deadlines.due(turn.now())) {
-            expire(turn, state.instance(id.get()).orElseThrow());
-            watch();
-        }
-    }
-
-    private void watch() {
-        state.takeTouchedInstances()
-                .forEach(id -> deadlines.set(id, state.instance(id).flatMap(this::deadline)));
-    }
-
-    private Optional<Instant> deadline(Instance instance) {
-        if (!reconciliation.settled(instance)) {
-            return Optional.empty();
-        }
-        if (instance.unreachableSince().isPresent()) {
-            return instance.unreachableSince().map(since -> since.plus(UNREACHABLE_MAX));
-        }
-        if (instance.stopping().isPresent()) {
-            return Optional.empty();
-        }
-        return instance.startedAt().isEmpty()
-                ? Optional.of(instance.stagedAt().plus(STAGING_MAX))
-                : completionMax(instance).map(instance.startedAt().get()::plus);
-    }
-
-    private Optional<Duration> completionMax(Instance instance) {
-        return state.job(instance.run().job())
-                .flatMap(job -> job.definition().policy().completionMax());
-    }
-
-    private void expire(Turn turn, Instance instance) {
-        if (instance.unreachableSince().isPresent()) {
-            // The intent to kill is the master's from now on; should the task come back without it, no record wants it.
-            stop(turn, instance, Stop.KILLED);
-            runs.lost(
-                    turn,
-                    instance,
-                    "Agent '%s' has been unreachable for %s."
-                            .formatted(instance.agentId().value(), UNREACHABLE_MAX));
-        } else {
-            stop(turn, instance, instance.running() ? Stop.TIMED_OUT : Stop.STAGED_TOO_LONG);
-        }
-    }
-
     private void setTimer(Turn turn) {
-        var wakeAt = Stream.of(slots.first(), state.queue().nextReady(), deadlines.first(), demand.nextRevival())
+        var wakeAt = Stream.of(
+                        slots.first(),
+                        state.queue().nextReady(),
+                        deadlines.first(),
+                        demand.nextRevival(),
+                        state.lateness().first(),
+                        state.outbox().wakeAt())
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo)
                 .orElse(Instant.MAX);
-        var reconcileAt = state.outdatedRuns().isEmpty() ? reconciliation.wakeAt(turn.now()) : turn.now();
+        var reconcileAt = state.outdatedRuns().isEmpty() && !state.backfills().anyWoken()
+                ? reconciliation.wakeAt(turn.now())
+                : turn.now();
         timer.wakeAt(turn, wakeAt.isBefore(reconcileAt) ? wakeAt : reconcileAt);
     }
 }

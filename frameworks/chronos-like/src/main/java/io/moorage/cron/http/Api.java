@@ -53,6 +53,9 @@ public final class Api {
                 call.rest().isEmpty() ? new DryRunRoute(engine).handle(turn, call) : ChronosAnswer.unknown(call);
             case "jobs" -> get(call, turn, jobs::list);
             case "job" -> jobs.handle(turn, call);
+            case "run" -> new RunRoutes(engine).run(turn, call);
+            case "backfill" -> new RunRoutes(engine).backfill(turn, call);
+            case "metrics" -> get(call, turn, this::metrics);
             case "task" -> tasks.handle(turn, call);
             case "stats" -> get(call, turn, jobs::compare);
             case "graph" -> get(call, turn, graph::handle);
@@ -104,5 +107,9 @@ public final class Api {
 
     private Response leader(Turn turn, Call call) {
         return Answer.json(200, JsonText.object().put("leader", config.getOrDefault("leader", "localhost:5050")));
+    }
+
+    private Response metrics(Turn turn, Call call) {
+        return Answer.json(200, MetricsJson.write(engine.state(), turn.caller()));
     }
 }

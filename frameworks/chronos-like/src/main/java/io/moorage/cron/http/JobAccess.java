@@ -4,8 +4,10 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.Commands;
 import io.moorage.cron.engine.CronState;
+import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.spec.Admission;
@@ -25,8 +27,29 @@ record JobAccess(CronState state, Requester caller) {
         };
     }
 
+    Response withJob(String text, Function<Job, Response> then) {
+        return withName(
+                text, name -> state.job(name).map(then).orElseGet(() -> ChronosAnswer.done(Commands.noJob(name))));
+    }
+
     /** Continues with the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */
     Response admit(JobDefinition given, Function<JobDefinition, Response> then) {
+        return admitTask(
+                given,
+                job -> job.webhookViolation(caller)
+                        .filter(violation -> !keepsWebhook(job))
+                        .map(JobAccess::forbidden)
+                        .orElseGet(() -> then.apply(job)));
+    }
+
+    private boolean keepsWebhook(JobDefinition job) {
+        return state.job(job.name())
+                .filter(old -> old.definition().role().equals(job.role())
+                        && old.policy().webhook().equals(job.policy().webhook()))
+                .isPresent();
+    }
+
+    private Response admitTask(JobDefinition given, Function<JobDefinition, Response> then) {
         if (foreign(given.name())) {
             return ChronosAnswer.error(
                     409, "Conflict", Admission.taken(given.name().value()));
@@ -52,10 +75,10 @@ record JobAccess(CronState state, Requester caller) {
                 .orElseGet(() -> then.apply(given.withSpec(admission.spec())));
     }
 
-    /** Arguments extend the job's shell command, so they need the right to submit that job. */
-    Optional<Response> runRejection(JobName name, String arguments) {
+    /** Arguments and parameters change what the job runs, so they need the right to submit that job. */
+    Optional<Response> runRejection(JobName name, RunInput input) {
         return state.job(name)
-                .filter(job -> !arguments.isEmpty())
+                .filter(job -> !input.equals(RunInput.NONE))
                 .flatMap(job -> Admission.violation(caller, job.definition().spec()))
                 .map(JobAccess::forbidden);
     }

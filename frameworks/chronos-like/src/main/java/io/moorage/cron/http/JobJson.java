@@ -2,6 +2,7 @@ package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ExitStatus;
+import io.moorage.cron.engine.Backfill;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.HistoryEntry.Ended;
@@ -9,6 +10,7 @@ import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.model.Timestamps;
+import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 
 /** A job with exactly Chronos' fields, or with what we know beyond them in a field of its own. */
@@ -25,6 +27,12 @@ final class JobJson {
                 job.definition(), job.progress().counters(), job.progress().decidedUntil());
     }
 
+    static ObjectNode write(Backfill backfill) {
+        return JsonText.object()
+                .put("from", Timestamps.print(backfill.next()))
+                .put("to", Timestamps.print(backfill.until()));
+    }
+
     static ObjectNode explained(Job job, CronEngine engine, Instant now) {
         var json = write(job);
         var ours = json.putObject(EXPLAIN);
@@ -33,6 +41,8 @@ final class JobJson {
         engine.explain(job, now).forEach(sentences::add);
         ours.put("finished", job.finished());
         writeNextSlots(ours, job);
+        var backfills = ours.putArray("backfills");
+        job.progress().backfills().forEach(backfill -> backfills.add(write(backfill)));
         var running = ours.putArray("running");
         engine.state()
                 .instances(job.name())

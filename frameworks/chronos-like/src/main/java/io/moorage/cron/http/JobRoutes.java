@@ -2,11 +2,11 @@ package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.Response;
-import io.moorage.cron.engine.Commands;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.CronState;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.RunInput;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -14,6 +14,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.LazyJson;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,10 +26,12 @@ final class JobRoutes {
 
     private final CronEngine engine;
     private final CronState state;
+    private final RunRoutes runs;
 
     JobRoutes(CronEngine engine) {
         this.engine = engine;
         state = engine.state();
+        runs = new RunRoutes(engine);
     }
 
     Response list(Turn turn, Call call) {
@@ -105,6 +108,9 @@ final class JobRoutes {
                     ? withJob(turn, path.get(1), job -> StatJson.write(job, state.history(job.name())))
                     : ChronosAnswer.method(call, "GET");
         }
+        if (path.size() == 4 && path.get(1).equals("task") && path.get(3).equals("progress")) {
+            return runs.progress(turn, call, path.get(0), path.get(2));
+        }
         if (path.size() != 1) {
             return ChronosAnswer.unknown(call);
         }
@@ -114,8 +120,10 @@ final class JobRoutes {
                 access(turn)
                         .withName(
                                 path.get(0),
-                                name -> run(
-                                        turn, name, call.parameter("arguments").orElse("")));
+                                name -> runs.start(
+                                        turn,
+                                        name,
+                                        new RunInput(call.parameter("arguments").orElse(""), Map.of())));
             case "DELETE" ->
                 access(turn)
                         .withName(
@@ -144,18 +152,7 @@ final class JobRoutes {
     }
 
     private Response withJob(Turn turn, String text, Function<Job, JsonNode> answer) {
-        return access(turn)
-                .withName(
-                        text,
-                        name -> state.job(name)
-                                .map(job -> Answer.json(200, answer.apply(job)))
-                                .orElseGet(() -> ChronosAnswer.done(Commands.noJob(name))));
-    }
-
-    private Response run(Turn turn, JobName name, String arguments) {
-        return access(turn)
-                .runRejection(name, arguments)
-                .orElseGet(() -> ChronosAnswer.done(engine.commands().runNow(turn, name, arguments)));
+        return access(turn).withJob(text, job -> Answer.json(200, answer.apply(job)));
     }
 
     private JobAccess access(Turn turn) {

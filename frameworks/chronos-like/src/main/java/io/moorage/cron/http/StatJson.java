@@ -43,7 +43,7 @@ final class StatJson {
                 .put("endTime", TIME.format(run.endedAt()))
                 .put("duration", Duration.between(start(run), run.endedAt()).toString())
                 .put("status", run.outcome().name())
-                .put("numElementsProcessed", 0));
+                .put("numElementsProcessed", run.elements()));
         return body;
     }
 
@@ -62,7 +62,7 @@ final class StatJson {
         return Optional.of(body);
     }
 
-    private static List<Ended> ended(History history) {
+    static List<Ended> ended(History history) {
         return history.entries().stream()
                 .filter(Ended.class::isInstance)
                 .map(Ended.class::cast)
@@ -73,19 +73,22 @@ final class StatJson {
     private static Map<String, Double> figures(List<Ended> runs) {
         var sorted = runs.stream().map(StatJson::seconds).sorted().toList();
         var figures = new TreeMap<String, Double>();
-        QUANTILES.forEach((name, share) ->
-                figures.put(name, sorted.isEmpty() ? 0 : sorted.get((int) Math.ceil(share * sorted.size()) - 1)));
+        QUANTILES.forEach((name, share) -> figures.put(name, quantile(sorted, share)));
         figures.put(
                 "mean",
                 sorted.stream().mapToDouble(Double::doubleValue).average().orElse(0));
         return figures;
     }
 
-    private static double seconds(Ended run) {
+    static double seconds(Ended run) {
         return Duration.between(start(run), run.endedAt()).toMillis() / 1000.0;
     }
 
     private static Instant start(Ended run) {
         return run.startedAt().orElse(run.endedAt());
+    }
+
+    static double quantile(List<Double> sorted, double share) {
+        return sorted.isEmpty() ? 0 : sorted.get(Math.max(0, (int) Math.ceil(share * sorted.size()) - 1));
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.cron.model;
 import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.moorage.api.FetchUri;
 import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
@@ -19,11 +20,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /** The reader of a task specification in Chronos' syntax. */
 final class CronSpecReader extends SpecReader {
-    private static final Pattern URL = Pattern.compile("(?i)(https?|ftps?)://.*", Pattern.DOTALL);
 
     private enum NetworkMode {
         HOST,
@@ -34,10 +34,7 @@ final class CronSpecReader extends SpecReader {
     @Override
     protected TaskCommand command(Cursor job) {
         var line = job.text("command", "", JobLimits.COMMAND_LENGTH_MAX);
-        if (URL.matcher(line).matches()) {
-            job.invalid(
-                    "Field 'command' is a URL, but fetching commands is not supported yet. Add the URL to 'uris' and set 'command' to run the downloaded file.");
-        }
+
         return new TaskCommand(
                 line, job.bool("shell", true), job.texts("arguments", JobLimits.ARGUMENTS_MAX, VALUE_LENGTH_MAX));
     }
@@ -82,7 +79,11 @@ final class CronSpecReader extends SpecReader {
                 && !fetch.stream().map(uri -> FetchUri.of(uri.value())).toList().equals(uris)) {
             job.invalid("Fields 'fetch' and 'uris' conflict. Specify only one of them.");
         }
-        return fetch.isEmpty() ? uris : fetch;
+        var files = UrlCommand.withProgram(job.get("command").asText(), fetch.isEmpty() ? uris : fetch);
+        if (files.size() > SpecLimits.URIS_MAX) {
+            job.invalid("Too many files to fetch, including the command (limit %d).", SpecLimits.URIS_MAX);
+        }
+        return files;
     }
 
     /** Treats root as the default user, because Chronos writes it into every job that names none. */
@@ -109,6 +110,7 @@ final class CronSpecReader extends SpecReader {
             if (image.isEmpty() && type == ContainerSpec.Type.DOCKER) {
                 job.invalid("A container needs an image. Specify the image name, or type MESOS for a process.");
             }
+            dropAnonymousVolumes(container);
             return new ContainerSpec(
                     type,
                     image.orElse(""),
@@ -125,7 +127,7 @@ final class CronSpecReader extends SpecReader {
     }
 
     private static NetworkSpec containerNetwork(Cursor container) {
-        rejectPorts(container);
+
         var mode = container.choice("network", NetworkMode.class, NetworkMode.HOST);
         var name = container.text("networkName", "", NAME_LENGTH_MAX);
         var named = new ArrayList<NamedNetwork>();
@@ -146,7 +148,7 @@ final class CronSpecReader extends SpecReader {
     }
 
     private static NamedNetwork networkInfo(Cursor info) {
-        rejectPorts(info);
+
         var labels = new HashMap<String, String>();
         for (var label : info.objects("labels", SpecLimits.NETWORK_LABELS_MAX)) {
             labels.put(label.requiredText("key", NAME_LENGTH_MAX), label.text("value", "", VALUE_LENGTH_MAX));
@@ -154,9 +156,13 @@ final class CronSpecReader extends SpecReader {
         return ContainerReader.namedNetwork(info, "name", labels);
     }
 
-    private static void rejectPorts(Cursor parent) {
-        if (!parent.get("portMappings").isEmpty()) {
-            parent.invalidAt("portMappings", "Must be empty, because jobs have no host ports.");
+    /** A volume without a source lasts as long as its container, so the container's own file system serves instead. */
+    private static void dropAnonymousVolumes(Cursor container) {
+        if (container.get("volumes") instanceof ArrayNode volumes) {
+            volumes.removeIf(volume -> volume.hasNonNull("containerPath")
+                    && volume.propertyStream()
+                            .allMatch(field -> field.getValue().isNull()
+                                    || Set.of("containerPath", "mode").contains(field.getKey())));
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.moorage.cron.model;
 
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,19 +24,27 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
      * @param retries how often a run that failed is tried again
      * @param disabled slots pass and nothing runs
      * @param softError whether dependent jobs run after a failure too
-     * @param concurrent whether a run may begin while another one is not over
      * @param highPriority launched before others
      * @param async whether the job itself reports its end
      * @param completionMax how long a run may take; absent for ever
+     * @param dataProcessing whether tasks may report how many elements they have processed
      */
     public record Policy(
             int retries,
             boolean disabled,
             boolean softError,
-            boolean concurrent,
+            Overlap overlap,
             boolean highPriority,
             boolean async,
-            Optional<Duration> completionMax) {}
+            Optional<Duration> completionMax,
+            MissedRuns missedRuns,
+            UnreachablePolicy unreachable,
+            Optional<Webhook> webhook,
+            boolean dataProcessing) {
+        public boolean concurrent() {
+            return overlap == Overlap.ALLOW;
+        }
+    }
 
     /** Kept and shown, and decide nothing. */
     public record Labels(String owner, String ownerName, String description, String runAsUser) {}
@@ -73,10 +83,14 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                         policy.retries,
                         true,
                         policy.softError,
-                        policy.concurrent,
+                        policy.overlap,
                         policy.highPriority,
                         policy.async,
-                        policy.completionMax),
+                        policy.completionMax,
+                        policy.missedRuns,
+                        policy.unreachable,
+                        policy.webhook,
+                        policy.dataProcessing),
                 labels);
     }
 
@@ -88,5 +102,10 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                 labels.description(),
                 changed.user().orElse(labels.runAsUser()));
         return new JobDefinition(name, trigger, changed, policy, named);
+    }
+
+    /** Returns an error message if the launch policy forbids the caller to set this job's webhook. */
+    public Optional<String> webhookViolation(Requester caller) {
+        return policy.webhook().flatMap(webhook -> webhook.violation(caller, role()));
     }
 }

@@ -3,12 +3,12 @@ package io.moorage.cron.model;
 import io.moorage.cron.result.Result;
 import java.util.regex.Pattern;
 
-/** Names a job, as Chronos allowed: letters, digits, underscore, dot and dash of ASCII. */
+/** The name of a job, with the characters that Chronos 2 or Chronos 3 allows. */
 public record JobName(String value) implements Comparable<JobName> {
     /** Task ids carry the name and more. */
     public static final int LENGTH_MAX = 160;
 
-    private static final Pattern LEGAL = Pattern.compile("[A-Za-z0-9_.-]{1," + LENGTH_MAX + "}");
+    private static final Pattern LEGAL = Pattern.compile("(?! )[A-Za-z0-9_.# -]{1," + LENGTH_MAX + "}(?<! )");
 
     public JobName {
         if (!legal(value)) {
@@ -20,8 +20,18 @@ public record JobName(String value) implements Comparable<JobName> {
         return legal(text)
                 ? new Result.Ok<>(new JobName(text))
                 : Result.refused(
-                        "Invalid job name '%.80s': use 1 to %d ASCII letters, digits, underscores, dots and dashes. The name must not consist only of dots.",
+                        "Invalid job name '%.80s': use 1 to %d ASCII letters, digits, underscores, dots, dashes, '#' and inner spaces. The name must not consist only of dots.",
                         text, LENGTH_MAX);
+    }
+
+    /** Returns the name as part of a task ID, which scripts use unquoted in paths and URLs. */
+    public String inTaskId() {
+        return value.replace(' ', '~').replace('#', '@');
+    }
+
+    /** Reverses {@link #inTaskId}. */
+    public static JobName fromTaskId(String part) {
+        return new JobName(part.replace('~', ' ').replace('@', '#'));
     }
 
     private static boolean legal(String text) {

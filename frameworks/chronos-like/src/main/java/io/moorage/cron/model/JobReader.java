@@ -10,6 +10,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.spec.ExecutorSpec;
+import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,24 +51,14 @@ public final class JobReader {
 
     private static Result<JobDefinition> read(Cursor job, Optional<Trigger> trigger) {
         var name = name(job, job.text("name", "", JobLimits.TEXT_LENGTH_MAX));
-        if (job.bool("dataProcessingJobType", false)) {
-            job.invalid("Field 'dataProcessingJobType' is not supported yet. Remove it.");
-        }
+
         var spec = new CronSpecReader().read(job);
         boolean hasData = spec.executor().orElse(null) instanceof ExecutorSpec.WithData executor
                 && !executor.data().isEmpty();
         if (spec.command().line().isBlank() && spec.image().isEmpty() && !hasData) {
             job.invalidAt("command", "Must not be empty.");
         }
-        long seconds = job.integer("maxCompletionTime", 0, 0, JobLimits.SECONDS_MAX);
-        var policy = new Policy(
-                job.integer("retries", DEFAULT_RETRIES, 0, JobLimits.RETRIES_MAX),
-                job.bool("disabled", false),
-                job.bool("softError", false),
-                job.bool("concurrent", false),
-                job.bool("highPriority", false),
-                job.bool("async", false),
-                seconds == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)));
+        var policy = readPolicy(job);
 
         var labels = new Labels(
                 job.text("owner", "", JobLimits.TEXT_LENGTH_MAX),
@@ -86,6 +77,22 @@ public final class JobReader {
                 .<Result<JobDefinition>>map(Result.Refused::new)
                 .orElseGet(() -> new Result.Ok<>(
                         new JobDefinition(name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels)));
+    }
+
+    private static Policy readPolicy(Cursor job) {
+        long seconds = job.integer("maxCompletionTime", 0, 0, JobLimits.SECONDS_MAX);
+        return new Policy(
+                job.integer("retries", DEFAULT_RETRIES, 0, JobLimits.RETRIES_MAX),
+                job.bool("disabled", false),
+                job.bool("softError", false),
+                job.choice("overlap", Overlap.class, job.bool("concurrent", false) ? Overlap.ALLOW : Overlap.FORBID),
+                job.bool("highPriority", false),
+                job.bool("async", false),
+                seconds == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds)),
+                job.choice("missedRuns", MissedRuns.class, MissedRuns.SKIP),
+                UnreachablePolicy.read(job),
+                job.object("webhook").map(Webhook::read),
+                job.bool("dataProcessingJobType", false));
     }
 
     private static Optional<JobName> name(Cursor job, String text) {
@@ -118,7 +125,7 @@ public final class JobReader {
     private static Duration readEpsilon(Cursor job) {
         var text = job.text("epsilon", "", JobLimits.NAME_LENGTH_MAX);
         try {
-            var epsilon = text.isEmpty() ? EPSILON : Duration.parse(text);
+            var epsilon = text.isEmpty() ? EPSILON : ScheduleReader.duration(text);
             if (!epsilon.isNegative() && epsilon.toSeconds() <= JobLimits.SECONDS_MAX) {
                 return epsilon;
             }
@@ -130,7 +137,7 @@ public final class JobReader {
     }
 
     /** Words a problem as one message, because Chronos' errors have no list of paths. */
-    private static String message(Problems.Problem problem) {
+    public static String message(Problems.Problem problem) {
         if (problem.path().isEmpty()) {
             return problem.message();
         }

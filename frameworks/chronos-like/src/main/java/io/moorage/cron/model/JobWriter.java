@@ -10,6 +10,7 @@ import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecWriter;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Instant;
+import java.util.Locale;
 
 /** Writes job definitions with Chronos' fields. */
 public final class JobWriter {
@@ -52,12 +53,13 @@ public final class JobWriter {
         }
         json.put("disabled", job.policy().disabled());
         json.put("softError", job.policy().softError());
-        json.put("dataProcessingJobType", false);
+        json.put("dataProcessingJobType", job.policy().dataProcessing());
         writeFetch(json, job.spec());
         json.put("highPriority", job.policy().highPriority());
         json.put("runAsUser", job.labels().runAsUser());
         json.put("concurrent", job.policy().concurrent());
         job.policy().completionMax().ifPresent(max -> json.put("maxCompletionTime", max.toSeconds()));
+        writeExtensions(json, job.policy());
         SpecWriter.constraints(json, job.spec());
         SpecWriter.otherResources(json, job.spec());
         switch (job.trigger()) {
@@ -72,6 +74,18 @@ public final class JobWriter {
             }
         }
         return json;
+    }
+
+    /** Writes the fields that Chronos lacks only if they are used, because some clients reject unknown fields. */
+    private static void writeExtensions(ObjectNode json, JobDefinition.Policy policy) {
+        if (policy.overlap() == Overlap.REPLACE || policy.overlap() == Overlap.QUEUE) {
+            json.put("overlap", policy.overlap().name().toLowerCase(Locale.ROOT));
+        }
+        if (policy.missedRuns() != MissedRuns.SKIP) {
+            json.put("missedRuns", policy.missedRuns().name().toLowerCase(Locale.ROOT));
+        }
+        policy.unreachable().write(json);
+        policy.webhook().ifPresent(webhook -> webhook.write(json.putObject("webhook")));
     }
 
     private static void writeCommand(ObjectNode json, TaskSpec spec) {

@@ -65,7 +65,7 @@ final class IntervalParser {
                 : new Result.Ok<>(interval);
     }
 
-    private static Result<RepeatingInterval.Step> step(String text) {
+    static Result<RepeatingInterval.Step> step(String text) {
         var matcher = PERIOD.matcher(text.toUpperCase(Locale.ROOT).replace(',', '.'));
         if (matcher.matches()) {
             try {

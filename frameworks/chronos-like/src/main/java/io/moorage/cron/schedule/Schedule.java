@@ -1,6 +1,8 @@
 package io.moorage.cron.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Optional;
 
 /** The times at which a job is due, in order, none twice. Takes the same small memory however many they are. */
@@ -13,4 +15,22 @@ public sealed interface Schedule permits RepeatingInterval, CronLine {
 
     /** As a user writes it, with the slots up to that time left out. */
     String text(Instant after);
+
+    ZoneId zone();
+
+    /** Returns the last slot up to {@code until}, by bisection from a known slot that is not after that time. */
+    default Instant last(Instant slot, Instant until) {
+        var found = slot;
+        var limit = until;
+        while (found.isBefore(limit)) {
+            var middle = found.plusMillis(Duration.between(found, limit).toMillis() / 2);
+            var later = next(middle).filter(at -> !at.isAfter(until));
+            if (later.isPresent()) {
+                found = later.get();
+            } else {
+                limit = middle;
+            }
+        }
+        return found;
+    }
 }

@@ -2,6 +2,7 @@ package io.moorage.cron.schedule;
 
 import io.moorage.cron.result.Result;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -44,6 +45,18 @@ public final class ScheduleReader {
         return text.startsWith("R")
                 ? IntervalParser.parse(text, found, now)
                 : CronParser.parse(text, expression, found.orElse(ZoneOffset.UTC));
+    }
+
+    /**
+     * Reads an ISO 8601 duration. Months and years have their average length.
+     *
+     * @throws DateTimeException if the text is invalid
+     */
+    public static Duration duration(String text) {
+        return IntervalParser.step(text) instanceof Result.Ok<RepeatingInterval.Step> step
+                        && (step.value().months() > 0 || step.value().days() > 0)
+                ? Duration.ofMillis(Math.round(step.value().averageSeconds() * 1000))
+                : Duration.parse(text);
     }
 
     /** Three-letter names mean what they meant to Java, and so to Chronos: {@code PST} is Los Angeles, {@code BST} is Dhaka. */

@@ -39,6 +39,8 @@ class JobReaderTest {
                  'schedule':'R5/2026-06-01T00:00:00Z/P1D','scheduleTimeZone':'Europe/Berlin','retries':'3','cpus':0.5,'mem':64,
                  'disk':1,'disabled':true,'softError':true,'concurrent':true,'highPriority':true,'async':true,'runAsUser':'root',
                  'maxCompletionTime':30,'owner':'a@b','ownerName':'A','description':'d','uris':[],'fetch':[],
+                 'overlap':'queue','missedRuns':'all','unreachableTimeoutSeconds':5,'retryUnreachable':true,
+                 'dataProcessingJobType':true,'webhook':{'url':'https://hooks.example/a','events':['late']},
                  'environmentVariables':[{'name':'A','value':'1'},{'name':'A','value':'2'}],
                  'constraints':[['rack','EQUALS','1'],['os','LIKE','l.*']],
                  'container':{'type':'docker','image':'alpine','network':'BRIDGE','forcePullImage':true,
@@ -83,7 +85,7 @@ class JobReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a/b", "/a", "ünïcode", "a b", "a:b", "..", "日本"})
+    @ValueSource(strings = {"", "a/b", "/a", "ünïcode", " a", "a ", "a~b", "a:b", "..", "日本"})
     void shouldRefuseNamesThatChronosRefused(String name) {
         assertThat(refusal("{'name':'%s','command':'true'}".formatted(name))).contains("Invalid job name");
     }
@@ -107,7 +109,12 @@ class JobReaderTest {
                 "'command':'' | Field 'command' must not be empty",
                 "'command':'','executor':'x' | Field 'command' must not be empty",
                 "'command':{} | Field 'command' must be a string",
-                "'command':'http://x/y' | fetching commands is not supported yet",
+                "'overlap':'sometimes' | [ALLOW, FORBID, REPLACE, QUEUE]",
+                "'missedRuns':'some' | [SKIP, LATEST, ALL]",
+                "'unreachableTimeoutSeconds':-1 | must be an integer from 0",
+                "'webhook':{'url':'hooks.example'} | must be an http or https URL",
+                "'webhook':{'url':'http://a@hooks.example'} | without a user name",
+                "'webhook':{'url':'http://hooks.example','events':['fail']} | must list only failure, recovery and late",
                 "'uris':['http://x/y'],'fetch':[{'uri':'http://x/z'}] | Fields 'fetch' and 'uris' conflict",
                 "'fetch':[{}] | Field 'uri' (at /fetch/0/uri) must not be empty",
                 "'executor':[] | Field 'executor' must be a string",
@@ -124,7 +131,7 @@ class JobReaderTest {
                 "'container':{'type':'DOCKER'} | A container needs an image",
                 "'container':{'image':'x','network':'USER'} | (at /container/networkName) must name the network",
                 "'container':{'image':'x','networkInfos':[{}]} | (at /container/networkInfos/0/name) must name the network",
-                "'container':{'image':'x','volumes':[{'containerPath':'/c'}]} | (at /container/volumes/0/hostPath) must not be empty",
+                "'container':{'image':'x','volumes':[{'containerPath':'/c','hostpath':'/h'}]} | (at /container/volumes/0/hostPath) must not be empty",
                 "'container':'x' | must be an object",
             })
     void shouldSayWhatIsWrong(String field, String sentence) {

@@ -1,0 +1,97 @@
+package io.moorage.cron.model;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.json.Cursor;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The destination of a job's notifications.
+ *
+ * @param lateAfter the time from a run's due time until it is late, unless it has launched
+ */
+public record Webhook(String url, Set<Event> events, Duration lateAfter) {
+    private static final String RULE = "webhooks";
+    private static final int URL_LENGTH_MAX = 2048;
+    private static final int EVENTS_MAX = 16;
+    private static final int LATE_SECONDS_DEFAULT = 60;
+
+    /** The cause of a notification. */
+    public enum Event {
+        FAILURE,
+        RECOVERY,
+        LATE;
+
+        /** Returns the name in JSON. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Webhook {
+        events = Set.copyOf(events);
+    }
+
+    static Webhook read(Cursor webhook) {
+        var url = webhook.requiredText("url", URL_LENGTH_MAX);
+        if (!isHttpUrl(url)) {
+            webhook.invalidAt("url", "Must be an http or https URL without a user name or fragment.");
+        }
+        int seconds = webhook.integer("lateAfterSeconds", LATE_SECONDS_DEFAULT, 1, JobLimits.SECONDS_MAX);
+        return new Webhook(url, readEvents(webhook), Duration.ofSeconds(seconds));
+    }
+
+    private static Set<Event> readEvents(Cursor webhook) {
+        var events = EnumSet.allOf(Event.class);
+        if (webhook.has("events")) {
+            var names = webhook.texts("events", EVENTS_MAX, JobLimits.NAME_LENGTH_MAX).stream()
+                    .map(name -> name.toLowerCase(Locale.ROOT))
+                    .collect(Collectors.toSet());
+            events.removeIf(event -> !names.contains(event.label()));
+            if (events.size() < names.size()) {
+                webhook.invalidAt("events", "Must list only failure, recovery and late.");
+            }
+        }
+        return events;
+    }
+
+    private static boolean isHttpUrl(String url) {
+        try {
+            var uri = new URI(url);
+            return url.matches("https?://[^#]*") && uri.getHost() != null && uri.getRawUserInfo() == null;
+        } catch (URISyntaxException invalid) {
+            return false;
+        }
+    }
+
+    /** Returns an error message unless the URL is at or below one that the role's launch policy lists. */
+    Optional<String> violation(Requester caller, Role role) {
+        return caller.rules(role)
+                .filter(rules -> !rules.allows(RULE, url)
+                        && rules.lists().getOrDefault(RULE, List.of()).stream().noneMatch(this::isBelow))
+                .map(rules ->
+                        "Launch policy rule '%s' of role '%s' does not allow this webhook URL. Remove the setting, or ask an operator to grant it."
+                                .formatted(RULE, role.value()));
+    }
+
+    private boolean isBelow(String granted) {
+        var path = url.split("\\?", 2)[0] + "/";
+        var prefix = granted.endsWith("/") ? granted : granted + "/";
+        // A server may resolve escapes and dot segments to a path outside the grant.
+        return path.startsWith(prefix) && !path.substring(prefix.length()).contains("%") && !path.contains("/..");
+    }
+
+    void write(ObjectNode json) {
+        json.put("url", url).put("lateAfterSeconds", lateAfter.toSeconds());
+        events.stream().sorted().map(Event::label).forEach(json.putArray("events")::add);
+    }
+}

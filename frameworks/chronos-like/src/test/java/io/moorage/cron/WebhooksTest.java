@@ -1,0 +1,142 @@
+package io.moorage.cron;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.api.TaskState;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Notifications, their delivery and the launch policy. No request leaves the test host. */
+class WebhooksTest extends CronScenario {
+
+    private static final String HOOK =
+            "'retries':0,'webhook':{'url':'https://hooks.example/red','lateAfterSeconds':10}";
+    private static final String MANUAL = HOOK + ",'schedule':'R0//P1D'";
+
+    @Test
+    void shouldReportFailureAndRecoveryInOrderAcrossEditsAndFailovers() {
+        create("a", MANUAL);
+        run("a", TaskState.TASK_FINISHED);
+        run("a", TaskState.TASK_FAILED);
+        var first = host.io().requests().getFirst();
+        create("a", MANUAL);
+        host.restart();
+        run("a", TaskState.TASK_FINISHED);
+        run("a", TaskState.TASK_FINISHED);
+
+        assertThat(host.io().requests()).containsExactly(first);
+        assertThat(respond(200)).containsExactly("failure", "recovery");
+        host.restart();
+        assertThat(respond(200)).isEmpty();
+    }
+
+    @Test
+    void shouldReportLatenessOnceUntilARunIsOnTime() {
+        create("a", HOOK + "," + EVERY_MINUTE);
+        host.advance(Duration.ofSeconds(69));
+        assertThat(respond(200)).isEmpty();
+        host.advance(Duration.ofSeconds(1));
+        assertThat(respond(200)).containsExactly("late");
+        host.restart();
+        succeed("a");
+        host.advance(Duration.ofSeconds(50));
+        onlyTask("a");
+        assertThat(respond(200)).isEmpty();
+
+        // The next slot is skipped, because that run is still active.
+        host.advance(MINUTE);
+        assertThat(respond(200)).containsExactly("late");
+    }
+
+    @Test
+    void shouldSendOnlyTheSelectedEvents() {
+        create("a", MANUAL.replace("'url'", "'events':['recovery'],'url'"));
+        run("a", TaskState.TASK_FAILED);
+        run("a", TaskState.TASK_FINISHED);
+        assertThat(respond(200)).containsExactly("recovery");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503,10", "404,1"})
+    void shouldRetryOnlyTemporaryErrors(int status, int attempts) {
+        create("a", MANUAL);
+        run("a", TaskState.TASK_FAILED);
+        var events = new ArrayList<String>();
+        for (int i = 0; i < 300; i++) {
+            events.addAll(respond(status));
+            host.advance(Duration.ofSeconds(20));
+        }
+        assertThat(events).hasSize(attempts);
+        assertThat(explained("a").toString()).contains("HTTP status " + status);
+    }
+
+    @Test
+    void shouldLimitUndeliveredNotificationsAndDeleteThemWithTheJob() {
+        create("a", MANUAL);
+        for (int i = 0; i < 101; i++) {
+            run("a", TaskState.TASK_FAILED);
+        }
+        assertThat(host.committed().keySet())
+                .filteredOn(key -> key.startsWith("webhook:"))
+                .hasSize(100);
+        status("DELETE", "job/a");
+        respond(503);
+        assertThat(host.committed()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "red,/red,204",
+        "red,/red/a?b=%20,204",
+        "red,/redder,403",
+        "red,/red/../blue,403",
+        "red,/red/%2e%2e/blue,403",
+        "blue,/red,403"
+    })
+    void shouldApplyTheLaunchPolicy(String role, String path, int status) {
+        var rules = new LaunchRules(
+                Optional.empty(), false, true, Map.of("webhooks", List.of("https://hooks.example/red")));
+        host.actAs(Requester.of(
+                List.of(new Role(role)), new LaunchPolicy(Map.of(new Role("red"), rules), Optional.empty(), false)));
+        create("a", "'schedule':'@yearly'");
+        var edited = (ObjectNode) job("a");
+        edited.putObject("webhook").put("url", "https://hooks.example" + path);
+        assertThat(post("iso8601", edited.toString()).status()).isEqualTo(status);
+    }
+
+    @Test
+    void shouldHideAJobFromOtherTenants() {
+        create("hidden", "'schedule':'@yearly','role':'red'");
+        host.actAs(Requester.of(List.of(new Role("blue")), LaunchPolicy.NONE));
+        for (var path : List.of("run/hidden", "backfill/hidden", "job/hidden/task/t/progress")) {
+            assertThat(post(path, "{}").body().toUtf8()).contains("not found");
+        }
+        assertThat(host.get("/v1/scheduler/metrics").get("counters")).isEmpty();
+    }
+
+    private List<String> respond(int status) {
+        var events = new ArrayList<String>();
+        while (!host.io().requests().isEmpty()) {
+            var request = host.io().requests().getFirst();
+            events.add(((Parsed.Document) JsonText.parse(request.body().toUtf8()))
+                    .node()
+                    .get("event")
+                    .asText());
+            host.io().respond(request.id(), status, "");
+        }
+        return events;
+    }
+}
