@@ -181,6 +181,12 @@ export interface Job extends Requested {
   disabled: boolean;
   description: string;
   retries: number;
+  concurrent: boolean;
+  overlap?: string;
+  missedRuns?: string;
+  unreachableTimeoutSeconds?: number;
+  retryUnreachable?: boolean;
+  webhook?: { url: string; events: string[] };
   'moorage.explain': {
     frameworkId?: string;
     sentences: string[];
@@ -188,6 +194,7 @@ export interface Job extends Requested {
     nextSlots: string[];
     running: { taskId: string; due: string; attempt: number; agentId: string; host: string }[];
     history: HistoryEntry[];
+    backfills?: { from: string; to: string }[];
   };
 }
 
@@ -371,6 +378,10 @@ export const explainActions = {
 
 export const jobActions = {
   runNow: (name: string) => call('PUT', jobPath(name)),
+  runWith: (name: string, parameters: Record<string, string>) =>
+    call('POST', `/v1/scheduler/run/${encodeURIComponent(name)}`, { parameters }),
+  backfill: (name: string, from: string, to: string) => call('POST', `/v1/scheduler/backfill/${encodeURIComponent(name)}`, { from, to }),
+  cancelBackfill: (name: string) => call('DELETE', `/v1/scheduler/backfill/${encodeURIComponent(name)}`),
   kill: (name: string) => call('DELETE', `/v1/scheduler/task/kill/${encodeURIComponent(name)}`),
   remove: (name: string) => call('DELETE', jobPath(name)),
   suspend: (name: string) => setDisabled(name, true),

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { lasting, moment, until } from './amounts';
 import { type HistoryEntry, type Job, type JobLine, jobActions, jobPath } from './api';
 import { Explain } from './explain';
+import { BackfillForm, ParametersForm } from './job-forms';
 import { useAnswer } from './live';
 import { Badge, type Deed, Moment, Outcome, Table, type Tone, confirm, useDeed, useNow } from './pieces';
 import { allResources } from './requests';
@@ -124,7 +125,7 @@ export function JobPage({ name }: { name: string }) {
       </>
     );
   }
-  const { frameworkId, sentences, nextSlots, running, history } = job[EXPLAIN];
+  const { frameworkId, sentences, nextSlots, running, history, backfills = [] } = job[EXPLAIN];
   const newest = running[running.length - 1] ?? history.find((entry) => entry.taskId);
   const shown = chosen ?? (newest?.taskId && newest.agentId ? { taskId: newest.taskId, agentId: newest.agentId } : undefined);
   return (
@@ -142,6 +143,11 @@ export function JobPage({ name }: { name: string }) {
       <div class="row controls">
         <Steering name={name} schedule={scheduleOf(job)} deed={deed} />
         <Explain plugin="cron" id={name} />
+        {backfills.length > 0 && (
+          <button type="button" disabled={deed.busy} onClick={() => deed.run('Cancel backfill', () => jobActions.cancelBackfill(name))}>
+            Cancel backfill
+          </button>
+        )}
         {running.length > 0 && (
           <button type="button" class="danger" disabled={deed.busy} onClick={() => deed.run('Stop', () => jobActions.kill(name))}>
             Stop running tasks
@@ -163,6 +169,8 @@ export function JobPage({ name }: { name: string }) {
           Remove
         </button>
       </div>
+      <ParametersForm name={name} deed={deed} />
+      {!job.parents && <BackfillForm name={name} deed={deed} />}
       <Outcome deed={deed} />
       <h2 id="next">Next</h2>
       {nextSlots.length > 0 ? (
@@ -285,12 +293,28 @@ function Definition({ job }: { job: Job }) {
           <dd>
             <code>{job.schedule}</code> {job.scheduleTimeZone && `in ${job.scheduleTimeZone}`}
           </dd>
+          <dt>Missed runs</dt>
+          <dd>{job.missedRuns ?? 'skip'}</dd>
         </>
       )}
       {job.parents && (
         <>
           <dt>Runs after</dt>
           <dd>{job.parents.join(', ')}</dd>
+        </>
+      )}
+      <dt>Overlap</dt>
+      <dd>{job.overlap ?? (job.concurrent ? 'allow' : 'forbid')}</dd>
+      <dt>Unreachable agent</dt>
+      <dd>
+        wait {lasting(job.unreachableTimeoutSeconds ?? 600)}, then {job.retryUnreachable ? 'retry' : 'give up'}
+      </dd>
+      {job.webhook && (
+        <>
+          <dt>Webhook</dt>
+          <dd>
+            {job.webhook.events.join(', ')} to {job.webhook.url.split('/')[2]}
+          </dd>
         </>
       )}
       <dt>Per run</dt>

@@ -3,11 +3,16 @@ package io.moorage.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.cron.Job;
 import io.moorage.cli.cron.Jobs;
 import io.moorage.cli.text.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -21,6 +26,15 @@ final class JobsVerb extends AskingVerb {
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "job name")
     private String name = "";
 
+    @Option(
+            names = "--param",
+            paramLabel = "KEY=VALUE",
+            description = "with --now: set an environment variable for this run")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(names = "--arguments", paramLabel = "TEXT", description = "with --now: append this to the command")
+    private String arguments = "";
+
     @ArgGroup
     private Wish wish = new Wish();
 
@@ -28,6 +42,17 @@ final class JobsVerb extends AskingVerb {
     private static final class Wish {
         @Option(names = "--now", description = "run the job now")
         private boolean now;
+
+        @Option(
+                names = "--backfill",
+                arity = "2",
+                paramLabel = "FROM TO",
+                hideParamSyntax = true,
+                description = "run the past slots between two dates or times, both inclusive")
+        private List<String> backfill = new ArrayList<>();
+
+        @Option(names = "--cancel-backfill", description = "cancel the backfill runs that have not launched")
+        private boolean cancelBackfill;
 
         @Option(names = "--suspend", description = "skip scheduled runs until the job is resumed")
         private boolean suspend;
@@ -48,12 +73,19 @@ final class JobsVerb extends AskingVerb {
 
     @Override
     ExitCode run() {
+        checkUsage();
         var jobs = new Jobs(master());
         if (name.isEmpty()) {
             return list(jobs);
         }
         if (wish.now) {
-            return change(jobs, Jobs::runNow, "was triggered");
+            return change(jobs, (client, job) -> client.runNow(job, parameters, arguments), "was triggered");
+        }
+        if (!wish.backfill.isEmpty()) {
+            return backfill(jobs);
+        }
+        if (wish.cancelBackfill) {
+            return change(jobs, Jobs::cancelBackfill, "has no pending backfill now");
         }
         if (wish.suspend) {
             return change(jobs, Jobs::suspend, "is suspended: pending runs are cancelled and running tasks continue");
@@ -65,6 +97,36 @@ final class JobsVerb extends AskingVerb {
             return change(jobs, Jobs::kill, "is being killed");
         }
         return wish.remove ? change(jobs, Jobs::remove, "was removed") : show(jobs.get(name));
+    }
+
+    private void checkUsage() {
+        boolean input = !parameters.isEmpty() || !arguments.isEmpty();
+        if (input && (!wish.now || name.isEmpty())) {
+            throw FailedException.usage(
+                    "Cannot pass parameters or arguments.",
+                    "They apply only to a manual run.",
+                    "Use 'moor jobs NAME --now --param KEY=VALUE'.");
+        }
+        if (wish.backfill.size() > 2 || (name.isEmpty() && (wish.cancelBackfill || !wish.backfill.isEmpty()))) {
+            throw FailedException.usage(
+                    "Cannot change a backfill.",
+                    "It needs one job and at most one range.",
+                    "Use 'moor jobs NAME --backfill FROM TO'.");
+        }
+    }
+
+    private ExitCode backfill(Jobs jobs) {
+        var range = jobs.backfill(name, wish.backfill.getFirst(), wish.backfill.getLast())
+                .orFail("Cannot start the backfill.", "See the job with 'moor jobs %s'.".formatted(name))
+                .json();
+        answer(range);
+        say("Backfilling job '%s' from %s to %s (slots: %d)."
+                .formatted(
+                        name,
+                        range.path("from").asText(),
+                        range.path("to").asText(),
+                        range.path("slots").asInt()));
+        return ExitCode.OK;
     }
 
     private ExitCode change(Jobs jobs, BiFunction<Jobs, String, Answer> change, String done) {

@@ -66,6 +66,26 @@ class JobsAndBatchesTest extends PageTest {
     @Test
     @Tag("full")
     @Tag("scenarios")
+    void shouldRunAJobWithParametersAndBackfillIt() throws IOException {
+        createJob("report", YEARLY + ",\"command\":\"echo mode $MODE\"");
+        page.navigate(up.url() + "/#/jobs/report");
+
+        page.getByText("Run with parameters").click();
+        page.getByLabel("Environment variables").fill("MODE=full");
+        button("Start run").click();
+        assertThat(page.getByTestId("tail")).containsText("mode full");
+
+        page.getByText("Backfill past runs").click();
+        page.getByLabel("First day").fill("2020-01-01");
+        page.getByLabel("Last day").fill("2021-01-01");
+        button("Start backfill").click();
+        up.await("both slots ran", () -> history("report").size() == 3);
+        assertThat(dues("report")).startsWith(Instant.parse("2021-01-01T00:00:00Z"));
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldSuspendAJobSoThatItsNextSlotsDoNotRun() throws IOException {
         // given a job of every second that runs
         createJob("frequent", EVERY_SECOND + ",\"command\":\"true\"");

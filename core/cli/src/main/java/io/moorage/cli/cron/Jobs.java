@@ -37,7 +37,9 @@ public record Jobs(MasterClient master) {
     /** The job of a task, as its id tells: {@code ct.DUE.ATTEMPT.JOB.MARK}. */
     public static Optional<String> nameIn(String taskId) {
         var parts = TASK_ID.matcher(taskId);
-        return parts.matches() ? Optional.of(parts.group("job")) : Optional.empty();
+        return parts.matches()
+                ? Optional.of(parts.group("job").replace('~', ' ').replace('@', '#'))
+                : Optional.empty();
     }
 
     public Job get(String name) {
@@ -66,6 +68,26 @@ public record Jobs(MasterClient master) {
 
     public Answer runNow(String name) {
         return master.put(path(name), Json.object());
+    }
+
+    /** Starts a run with environment variables and arguments of its own. */
+    public Answer runNow(String name, Map<String, String> parameters, String arguments) {
+        if (parameters.isEmpty() && arguments.isEmpty()) {
+            return runNow(name);
+        }
+        var body = Json.object().put("arguments", arguments);
+        parameters.forEach(body.putObject("parameters")::put);
+        return master.post(PREFIX + "/run/" + MasterClient.query(name), Optional.of(body));
+    }
+
+    public Answer backfill(String name, String from, String to) {
+        return master.post(
+                PREFIX + "/backfill/" + MasterClient.query(name),
+                Optional.of(Json.object().put("from", from).put("to", to)));
+    }
+
+    public Answer cancelBackfill(String name) {
+        return master.delete(PREFIX + "/backfill/" + MasterClient.query(name));
     }
 
     public Answer suspend(String name) {
