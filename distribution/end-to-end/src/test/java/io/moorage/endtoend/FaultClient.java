@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -80,5 +81,18 @@ final class FaultClient {
                         .filter(attempt -> attempt.status() != 0 && attempt.status() <= 500),
                 definition::toString);
         assertThat(response.status()).as("POST %s: %s", path, response).isIn(200, 201, 204, 409);
+    }
+
+    /** Waits until one of the masters leads, and returns it. */
+    int leader(List<Integer> masters) {
+        return Patience.await(
+                Patience.LONG,
+                "a master leads",
+                () -> masters.stream()
+                        .filter(master -> get(master, "/moorage/v1/ready")
+                                .filter(ready -> !ready.has("leader"))
+                                .isPresent())
+                        .findFirst(),
+                masters::toString);
     }
 }

@@ -46,13 +46,7 @@ final class FaultDriver {
 
     /** Takes a directory, the prefix of the namespaces, and the faults in order. */
     public static void main(String[] arguments) throws Exception {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(
-                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            System.exit(1);
-        });
+        DriverProcess.cleanUpOnExit();
         new FaultDriver(Path.of(arguments[0]), arguments[1])
                 .run(Stream.of(arguments).skip(2).map(Fault::valueOf).toList());
         System.exit(0);
@@ -67,7 +61,7 @@ final class FaultDriver {
             awaitRecovery();
             for (var fault : faults) {
                 var start = Instant.now();
-                inject(fault, leader(FaultNetwork.MASTERS));
+                inject(fault, client.leader(FaultNetwork.MASTERS));
                 awaitRecovery();
                 tasks.awaitRuns(start);
             }
@@ -187,7 +181,7 @@ final class FaultDriver {
 
     /** Waits until one of the masters leads, acknowledges a write and launches a task, and returns that master. */
     private int awaitService(List<Integer> masters) {
-        int leader = leader(masters);
+        int leader = client.leader(masters);
         FaultCluster.await("a write is acknowledged", () -> load.write(leader));
         tasks.runApp(leader);
         log("  master " + leader + " launched a task");
@@ -204,27 +198,15 @@ final class FaultDriver {
                         .filter(json -> json.findValuesAsText("lag").equals(List.of("0", "0", "0")))
                         .isPresent());
         for (var path : ClientLoad.TASK_PATHS) {
-            FaultCluster.await(path + " is served", () -> load.readTasks(leader(FaultNetwork.MASTERS), path));
+            FaultCluster.await(path + " is served", () -> load.readTasks(client.leader(FaultNetwork.MASTERS), path));
         }
         log("  all masters serve");
         FaultCluster.await(
                 "both standbys have a current copy",
-                () -> FaultNetwork.others(leader(FaultNetwork.MASTERS)).stream()
+                () -> FaultNetwork.others(client.leader(FaultNetwork.MASTERS)).stream()
                         .allMatch(master -> client.send(master, "GET", "/metrics", "")
                                 .body()
                                 .contains("\nmoorage_standby_current 1")));
-    }
-
-    private int leader(List<Integer> masters) {
-        return Patience.await(
-                Patience.LONG,
-                "a master leads",
-                () -> masters.stream()
-                        .filter(master -> client.get(master, "/moorage/v1/ready")
-                                .filter(ready -> !ready.has("leader"))
-                                .isPresent())
-                        .findFirst(),
-                masters::toString);
     }
 
     private void log(String message) {

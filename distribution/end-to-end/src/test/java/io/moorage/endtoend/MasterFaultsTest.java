@@ -2,11 +2,8 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,36 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MasterFaultsTest {
     @Test
     void shouldStayConsistent(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
-        var faults = faults();
-        var log = home.resolve("driver.log");
-        try (var hosts = new CabledHosts(FaultNetwork.HOSTS.toArray(String[]::new))) {
-            var command = new ArrayList<>(hosts.on(FaultNetwork.ROUTER));
-            command.addAll(FaultCluster.JAVA);
-            command.addAll(List.of(
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    FaultDriver.class.getName(),
-                    home.toString(),
-                    hosts.namespacePrefix()));
-            command.addAll(faults);
-            var driver = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
-            Runtime.getRuntime().addShutdownHook(new Thread(driver::destroy));
-            try {
-                boolean ended = driver.waitFor(10 + 3L * faults.size(), TimeUnit.MINUTES);
-
-                assertThat(ended && driver.exitValue() == 0)
-                        .withFailMessage("The logs and history are in %s%n%s", home, Files.readString(log))
-                        .isTrue();
-                System.out.print(Files.readString(log));
-            } finally {
-                driver.destroy();
-                driver.waitFor();
-                Keepers.endBelow(home);
-            }
-        }
+        DriverProcess.run(FaultDriver.class, home, faults());
     }
 
     private static List<String> faults() {

@@ -1,0 +1,58 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the driver of a fault test as a process in the router's namespace of a new {@link FaultNetwork}. */
+final class DriverProcess {
+    private DriverProcess() {}
+
+    /** Passes the directory, the prefix of the namespaces and the faults to the main class, which must exit with 0. */
+    static void run(Class<?> main, Path home, List<String> faults) throws Exception {
+        var log = home.resolve("driver.log");
+        try (var hosts = new CabledHosts(FaultNetwork.HOSTS.toArray(String[]::new))) {
+            var command = new ArrayList<>(hosts.on(FaultNetwork.ROUTER));
+            command.addAll(FaultCluster.JAVA);
+            command.addAll(List.of(
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    main.getName(),
+                    home.toString(),
+                    hosts.namespacePrefix()));
+            command.addAll(faults);
+            var driver = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            Runtime.getRuntime().addShutdownHook(new Thread(driver::destroy));
+            try {
+                boolean ended = driver.waitFor(10 + 3L * faults.size(), TimeUnit.MINUTES);
+
+                assertThat(ended && driver.exitValue() == 0)
+                        .withFailMessage("The logs and history are in %s%n%s", home, Files.readString(log))
+                        .isTrue();
+                System.out.print(Files.readString(log));
+            } finally {
+                driver.destroy();
+                driver.waitFor();
+                Keepers.endBelow(home);
+            }
+        }
+    }
+
+    /** Makes the calling driver exit on a failure, and kill its processes when it exits. */
+    static void cleanUpOnExit() {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            System.exit(1);
+        });
+    }
+}
