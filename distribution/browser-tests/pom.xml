@@ -46,5 +46,13 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Only for the build order: a test installs its zip. -->
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-example-crew</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

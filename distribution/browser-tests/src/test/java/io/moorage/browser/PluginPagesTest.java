@@ -66,6 +66,31 @@ class PluginPagesTest extends PageTest {
     }
 
     @Test
+    void shouldManageTheKindOfAnInstalledPlugin() throws Exception {
+        try (var zips = Files.newDirectoryStream(Path.of("../../plugins/example-crew/target"), "*.zip")) {
+            install(Files.copy(
+                    zips.iterator().next(),
+                    Files.createDirectories(up.plugins()).resolve("crew.zip")));
+        }
+        var crews = "/moorage/v1/workloads/crew";
+        up.await("the kind is served", () -> client.get(crews).ok());
+        var crew = Json.object().put("id", "demo").put("head", "sleep 600").put("worker", "sleep 600");
+        client.post(crews, Optional.of(crew)).orFail("Cannot create the crew.", "");
+        page.locator("nav").getByText("Workloads").click();
+        page.locator("main a").getByText("demo").click();
+        assertThat(page.locator(".badge").first()).hasText("ready");
+
+        page.getByLabel("Count of worker").fill("2");
+        button("Scale worker").click();
+        assertThat(page.locator("main")).containsText("2 of 2");
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/crew.png")));
+
+        button("Remove").click();
+        button("Remove workload").click();
+        up.await("the crew is removed", () -> client.get(crews + "/demo").notFound());
+    }
+
+    @Test
     void shouldLetAPluginPageUseOnlyItsOwnRoutes() throws Exception {
         install();
         page.locator("nav").getByText("Notes").click();
@@ -93,11 +118,16 @@ class PluginPagesTest extends PageTest {
             zip.putNextEntry(new ZipEntry("classes/" + classFile));
             Files.copy(Path.of("target/test-classes", classFile), zip);
         }
+        install(file);
+    }
+
+    private void install(Path file) throws Exception {
         var sha256 =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
         var installed = client.post(
                 "/moorage/v1/plugins",
-                Optional.of(Json.object().put("file", "note.zip").put("sha256", sha256)));
+                Optional.of(
+                        Json.object().put("file", file.getFileName().toString()).put("sha256", sha256)));
         Assertions.assertThat(installed.ok()).as(installed.text()).isTrue();
     }
 }
