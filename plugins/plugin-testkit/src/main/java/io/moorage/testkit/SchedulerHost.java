@@ -35,8 +35,8 @@ import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
+import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
-import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -89,12 +89,14 @@ public final class SchedulerHost {
     private final SimClock clock = new SimClock();
     private final Map<StatusUuid, TaskStatus> unacknowledged = new LinkedHashMap<>();
     private final Deque<SchedulerEvent> mailbox = new ArrayDeque<>();
+    private final SimOperations operations = new SimOperations(mailbox::add);
     private final Map<RequestId, Response> responses = new LinkedHashMap<>();
     private final List<SchedulerCall> calls = new ArrayList<>();
     private SerializedScheduler scheduler;
     private final WantedRoles roles = new WantedRoles();
     private boolean loseNextBatch;
     private boolean voidOffers;
+    private boolean heldOffersAllowed;
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
@@ -150,7 +152,10 @@ public final class SchedulerHost {
                         free,
                         agent.attributes,
                         Optional.empty(),
-                        agent.unavailability);
+                        agent.unavailability,
+                        List.of(),
+                        List.of(),
+                        Optional.of(agent.total));
                 offers.put(offer.id(), offer);
                 made.add(offer);
             }
@@ -203,6 +208,11 @@ public final class SchedulerHost {
         for (var task : live.values()) {
             if (task.info.agentId().equals(agent.id)) {
                 free = free.minus(task.info.resources());
+            }
+        }
+        for (var held : offers.values()) {
+            if (held.agentId().equals(agent.id)) {
+                free = free.minusUpTo(held.resources());
             }
         }
         return free;
@@ -417,6 +427,7 @@ public final class SchedulerHost {
         agents.values().forEach(agent -> agent.askAt = Instant.MIN);
         scheduler = create();
         mailbox.add(new SchedulerEvent.Subscribed(FRAMEWORK));
+        operations.resend();
         drain();
     }
 
@@ -439,6 +450,11 @@ public final class SchedulerHost {
     /** Makes the leader fail before it commits the next event's batch, so that the batch has no effect. */
     public void loseNextBatch() {
         loseNextBatch = true;
+    }
+
+    /** Lets the scheduler respond to offers in a later turn, as gang placement does. */
+    public void allowHeldOffers() {
+        heldOffersAllowed = true;
     }
 
     /** Rescinds the next offers while the scheduler is handling them. */
@@ -515,7 +531,7 @@ public final class SchedulerHost {
         batch.calls().forEach(call -> apply(call, put));
         applying = false;
         calls.addAll(batch.calls());
-        if (event instanceof SchedulerEvent.Offers) {
+        if (event instanceof SchedulerEvent.Offers && !heldOffersAllowed) {
             assertThat(offers)
                     .as("every offer is accepted or declined in the turn that delivers it")
                     .isEmpty();
@@ -535,8 +551,9 @@ public final class SchedulerHost {
             case SchedulerCall.Suppress suppress -> roles.suppress(suppress.roles());
             case SchedulerCall.Revive revive -> roles.revive(revive.roles());
             case SchedulerCall.UpdateFramework update -> roles.updated(update.info());
-            case SchedulerCall.AcknowledgeOperationStatus acknowledge -> {}
-            case SchedulerCall.ReconcileOperations reconcile -> {}
+            case SchedulerCall.AcknowledgeOperationStatus acknowledge ->
+                operations.acknowledge(acknowledge.operationId());
+            case SchedulerCall.ReconcileOperations reconcile -> operations.reconcile(reconcile);
             case SchedulerCall.ShutdownExecutor shutdown -> {}
             case SchedulerCall.MessageExecutor message -> {}
             case SchedulerCall.Kill kill ->
@@ -574,13 +591,18 @@ public final class SchedulerHost {
     }
 
     private void accept(Accept accept, Collection<String> put) {
+        var agentId = accept.offerIds().stream().findFirst().map(offers::get).map(Offer::agentId);
         var left = take(accept.offerIds());
         lastFilters = accept.filters();
         for (var operation : accept.operations()) {
-            for (var info : ((Launch) operation).tasks()) {
+            if (operation instanceof Convert convert) {
+                left = operations.apply(convert, agent(agentId.orElseThrow()), left, voidOffers);
+            }
+            for (var info : operation.tasks()) {
                 assertThat(put)
                         .as("task %s is stored in the batch that launches it", info.taskId())
-                        .anyMatch(key -> key.endsWith(":" + info.taskId().value()));
+                        .anyMatch(key -> key.endsWith(":" + info.taskId().value())
+                                || key.endsWith("/" + info.taskId().value()));
                 assertThat(left.contains(info.resources()))
                         .as("%s in %s", info.resources(), left)
                         .isTrue();
@@ -683,6 +705,11 @@ public final class SchedulerHost {
 
     public int unacknowledgedCount() {
         return unacknowledged.size();
+    }
+
+    /** Returns the agent's dynamic reservations and persistent volumes. */
+    public Resources reserved(AgentId id) {
+        return agent(id).total.converted();
     }
 
     public List<AgentId> agentIds() {

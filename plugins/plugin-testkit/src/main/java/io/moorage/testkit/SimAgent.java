@@ -12,7 +12,7 @@ import java.util.SortedMap;
 final class SimAgent {
     final AgentId id;
     final String host;
-    final Resources total;
+    Resources total;
     final SortedMap<String, Value> attributes;
     boolean up = true;
     boolean drained;
