@@ -34,6 +34,7 @@
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
+    <module>frameworks/engines</module>
     <module>frameworks/mesos-driver</module>
     <module>frameworks/spark</module>
     <module>agent/engine</module>
@@ -51,6 +52,7 @@
     <module>distribution/launcher</module>
     <module>distribution/mesos-clients</module>
     <module>distribution/spark-tests</module>
+    <module>distribution/engine-tests</module>
     <module>distribution/agent-plugin-tests</module>
     <module>distribution/vm-tests</module>
     <module>distribution/compatibility-tests</module>

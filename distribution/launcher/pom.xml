@@ -55,6 +55,13 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-engines</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-bin-packing-allocator</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -209,6 +216,12 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/batch/target</directory>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../frameworks/engines/target</directory>
                   <includes>
                     <include>*.zip</include>
                   </includes>

@@ -24,6 +24,13 @@ TABLE
 spark      | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
 spark      | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in /usr/lib/jvm or SPARK_JAVA_HOME (for Spark)
 TABLE
+  [ "${suite:-engines}" != engines ] || cat <<'TABLE'
+engines    | engine_tools_there | python3-venv maven curl iproute2 openjdk-17-jdk-headless | - | Python with venv, Maven and JDK 17 (for Ray, Flink and Hadoop)
+TABLE
+}
+
+engine_tools_there() {
+  python3 -c 'import ensurepip' 2>/dev/null && hash mvn curl ip ss 2>/dev/null && compgen -G '/usr/lib/jvm/*17*/bin/javac' >/dev/null
 }
 
 isolation_tools_there() { [ -x /usr/lib/cni/bridge ] && hash bwrap ip iptables busybox curl 2>/dev/null; }

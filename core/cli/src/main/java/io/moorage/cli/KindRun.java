@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.definition.Definition;
+import io.moorage.cli.definition.PassedVariables;
 import io.moorage.cli.definition.Rejections;
 import io.moorage.cli.service.FieldDiff;
 import io.moorage.cli.workload.KindClient;
@@ -22,6 +23,9 @@ final class KindRun implements Submission {
         this.verb = verb;
         this.definition = definition;
         this.options = options;
+        if (definition.kind() == Definition.Kind.OTHER) {
+            PassedVariables.expand(definition.json(), verb.surroundings().environment(), verb::warn);
+        }
         kind = KindClient.named(master, definition.kindName());
         id = definition.id();
         needsSibling = definition.prerequisites().stream()

@@ -23,6 +23,7 @@ class DependencyRulesTest {
         "io.moorage.service..",
         "io.moorage.cron..",
         "io.moorage.batch..",
+        "io.moorage.engines..",
         "io.moorage.binpacking..",
         "io.moorage.plugin.."
     };
@@ -123,10 +124,11 @@ class DependencyRulesTest {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule R6_FRAMEWORKS_NEVER_IMPORT_EACH_OTHER = slices().matching("io.moorage.(service|cron|batch)..")
+    static final ArchRule R6_FRAMEWORKS_NEVER_IMPORT_EACH_OTHER = slices().matching(
+                    "io.moorage.(service|cron|batch|engines)..")
             .should()
             .notDependOnEachOther()
-            .as("R6: the service, cron and batch frameworks never import each other")
+            .as("R6: the bundled frameworks never import each other")
             .because(
                     "each is a zip of its own with its own class loader and can be left out or replaced. What to do: move what "
                             + "two of them need to workload.")

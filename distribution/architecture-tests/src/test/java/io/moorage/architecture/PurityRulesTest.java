@@ -20,6 +20,8 @@ class PurityRulesTest {
         "io.moorage.cron.engine..",
         "io.moorage.cron.schedule..",
         "io.moorage.batch.engine..",
+        "io.moorage.engines.cluster..",
+        "io.moorage.engines.model..",
         "io.moorage.api.allocation..",
         "io.moorage.binpacking.."
     };

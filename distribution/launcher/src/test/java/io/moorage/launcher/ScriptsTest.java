@@ -41,6 +41,11 @@ class ScriptsTest {
                         "examples/build-web-image.sh")
                 .directory(root.toFile())
                 .redirectErrorStream(true);
+        try (var files = Files.walk(root.resolve("frameworks/engines/src/main/resources"))) {
+            files.map(Path::toString)
+                    .filter(path -> path.matches(".*(\\.sh|-install|/bin/[a-z]+)"))
+                    .forEach(shellcheck.command()::add);
+        }
 
         // when
         Process process = shellcheck.start();

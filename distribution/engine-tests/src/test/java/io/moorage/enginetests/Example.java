@@ -1,0 +1,51 @@
+package io.moorage.enginetests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A definition from {@code examples}, with changes for a test. */
+record Example(ObjectNode json) {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Loads an example. Its JVMs use only the C1 compiler, which starts faster on few cores. */
+    static Example of(String name) throws IOException {
+        return new Example((ObjectNode) JSON.readTree(
+                        Shell.ROOT.resolve("examples/" + name + ".json").toFile()))
+                .with("{'env': {'JAVA_TOOL_OPTIONS': '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'}}");
+    }
+
+    /** Returns a copy into which the changes are merged. They may use single quotes. */
+    Example with(String changes) throws IOException {
+        ObjectNode merged = JSON.readerForUpdating(json.deepCopy()).readValue(changes.replace('\'', '"'));
+        return new Example(merged);
+    }
+
+    String id() {
+        return json.path("id").asText();
+    }
+
+    Path write(Path directory) throws IOException {
+        return Files.writeString(directory.resolve(id() + ".json"), json.toString());
+    }
+
+    /** Has a cluster with network access install the engine, without starting it. */
+    void install(Shell shell) throws Exception {
+        if (Files.exists(Shell.CACHE.resolve(id() + "-" + json.path("version").asText() + "/.installed"))) {
+            return;
+        }
+        var inert = with("{'command': 'exec sleep 3600', 'ready': '', 'monitor': '', 'stop': ''}")
+                .write(shell.home());
+        shell.run(
+                "moor up --detach --http=127.0.0.1:0 --runtime=process --resources='cpus:4;mem:8192' --data=$HOME/install");
+        try {
+            assertThat(shell.run("moor run " + inert)).containsPattern("Installing %s .* MB".formatted(id()));
+        } finally {
+            shell.run("moor down --purge --data=$HOME/install; rm -rf $HOME/.moor");
+        }
+    }
+}

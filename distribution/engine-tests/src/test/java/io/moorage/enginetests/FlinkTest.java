@@ -1,0 +1,60 @@
+package io.moorage.enginetests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("full")
+@Tag("engines")
+@Tag("root")
+class FlinkTest {
+    static final String RUNNING_SUM = "bin/submit RunningSum.java <" + Shell.ROOT.resolve("examples/RunningSum.java");
+
+    @Test
+    void shouldKeepAStreamsStateThroughRescalingAndFaults() throws Exception {
+        try (var bed = new Testbed("flink")) {
+            // given a stream that has state
+            var flink = bed.run(Example.of("flink")
+                    .with(
+                            "{'config': {'conf/config.yaml': {'execution.checkpointing.interval': '2s', 'execution.checkpointing.dir': '%s'}}}"
+                                    .formatted(bed.file("checkpoints").toUri())));
+            var brake = Files.createFile(bed.file("brake"));
+            var job = flink.client("jobmanager", RUNNING_SUM + " 1000000 " + brake);
+            var jobs = flink.endpoint("dashboard") + "/jobs";
+            job.await(
+                    "the job", () -> bed.get(jobs).at("/jobs/0/status").asText().equals("RUNNING"));
+            var stream = jobs + "/" + bed.get(jobs).at("/jobs/0/id").asText();
+            job.await(
+                    "a checkpoint",
+                    () -> bed.get(stream + "/checkpoints")
+                                    .at("/counts/completed")
+                                    .asInt()
+                            > 1);
+            assertThat(bed.get(stream).at("/vertices/1/parallelism").asInt()).isEqualTo(1);
+
+            // when
+            bed.shell.run("moor scale flink 2");
+            job.await(
+                    "rescaling",
+                    () -> bed.get(stream).at("/vertices/1/tasks/RUNNING").asInt() == 2);
+            assertThat(bed.shell.run("ss -Hltn").lines()).allMatch(line -> line.contains("127.0.0.1"));
+            long crashedAt = System.currentTimeMillis();
+            flink.crash(flink.tasks("taskmanager").getFirst());
+            flink.surviveMasterRestart();
+            job.await(
+                    "a restore",
+                    () -> bed.get(stream + "/checkpoints")
+                                    .at("/latest/restored/restore_timestamp")
+                                    .asLong()
+                            > crashedAt);
+            Files.delete(brake);
+
+            // then
+            assertThat(job.expect(0)).contains("sum=500000500000");
+            bed.shell.run("moor rm flink");
+            assertThat(bed.foreignProcesses()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.moorage.enginetests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("full")
+@Tag("engines")
+@Tag("root")
+class HadoopTest {
+    static final String PUT_WORDS = "yes 'to be or not to be' | head -n 100000 | bin/hadoop fs -put - /words";
+    static final String WORD_COUNT = "bin/hadoop example wordcount /words /counts; bin/hadoop fs -cat '/counts/part*'";
+    static final String COUNTS = "be\t200000\nnot\t100000\nor\t100000\nto\t200000\n";
+
+    @Test
+    void shouldCountWordsThroughFaults() throws Exception {
+        try (var bed = new Testbed("hadoop")) {
+            // given a running job
+            var hadoop = bed.run(
+                    Example.of("hadoop")
+                            .with(
+                                    "{'config': {'conf/yarn-site.xml': {'yarn.am.liveness-monitor.expiry-interval-ms': 60000}}}"));
+            var job = hadoop.client("resourcemanager", PUT_WORDS + "; " + WORD_COUNT);
+            var apps = hadoop.endpoint("dashboard") + "/ws/v1/cluster/apps";
+            job.await(
+                    "a map task",
+                    () -> bed.get(apps).at("/apps/app/0/runningContainers").asInt() > 1);
+
+            // when
+            hadoop.crash(
+                    hadoop.tasks("nodemanager").getFirst(),
+                    hadoop.tasks("datanode").getFirst());
+            hadoop.surviveMasterRestart();
+
+            // then
+            assertThat(job.expect(0)).contains(COUNTS);
+            assertThat(bed.get(hadoop.endpoint("webhdfs") + "/words?op=GETFILESTATUS")
+                            .at("/FileStatus/replication")
+                            .asInt())
+                    .isEqualTo(2);
+            var output = hadoop.sandbox(hadoop.tasks("nodemanager").getFirst()).resolve("stdout");
+            bed.shell.run("moor scale hadoop nodemanager=0");
+            assertThat(output).content().contains("The NodeManager is decommissioned.");
+            bed.shell.run("moor rm hadoop --purge");
+            assertThat(bed.foreignProcesses()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldKeepFilesThroughAScaleDownARestartAndRemoval() throws Exception {
+        try (var bed = new Testbed("hadoop")) {
+            // given unreplicated blocks on two DataNodes
+            var example = Example.of("hadoop").with("{'components': {'nodemanager': {'count': 0}}}");
+            var hadoop = bed.run(example);
+            var address = hadoop.endpoint("hdfs");
+            hadoop.client(
+                            "namenode",
+                            "seq 3000000 | bin/hadoop fs -Ddfs.replication=1 -Ddfs.blocksize=1m -put - /numbers")
+                    .expect(0);
+            var leaving = hadoop.sandbox(hadoop.tasks("datanode").getLast());
+            assertThat(bed.shell.run("find %s/data/ -name 'blk_*'".formatted(leaving)))
+                    .isNotEmpty();
+
+            // when
+            bed.shell.run("moor scale hadoop datanode=1");
+            hadoop.crash(hadoop.tasks("namenode").getFirst());
+            assertThat(bed.shell.run("moor rm hadoop")).contains("--purge");
+            assertThat(bed.foreignProcesses()).isEmpty();
+            bed.run(example.with("{'components': {'datanode': {'count': 1}}}"));
+
+            // then
+            assertThat(hadoop.endpoint("hdfs")).isEqualTo(address);
+            assertThat(hadoop.client("namenode", "bin/hadoop fs -cat /numbers | cksum")
+                            .expect(0))
+                    .contains(bed.shell.run("seq 3000000 | cksum"));
+
+            // and a NameNode that has lost its metadata is not formatted again
+            var namenode = hadoop.tasks("namenode").getFirst();
+            bed.shell.run("rm -r %s/data/name".formatted(hadoop.sandbox(namenode)));
+            bed.processes(namenode).forEach(ProcessHandle::destroyForcibly);
+            bed.await(
+                    "the error", () -> hadoop.report().path("message").asText().contains("will not be reformatted"));
+            bed.shell.run("moor rm hadoop --purge");
+            bed.await(
+                    "deleted volumes",
+                    () -> bed.shell
+                            .run("find $HOME/agent -name 'blk_*' || true")
+                            .isEmpty());
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.moorage.enginetests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("full")
+@Tag("engines")
+@Tag("root")
+class RayTest {
+    static final String SQUARES = "bin/run ray job submit -- python "
+            + Path.of("src/test/python/squares.py").toAbsolutePath();
+
+    @Test
+    void shouldFollowDemandAndFinishAJobThroughFaults() throws Exception {
+        try (var bed = new Testbed("ray")) {
+            // given a cluster without workers
+            var ray = bed.run(
+                    Example.of("ray").with("{'env': {'IDLE_SECONDS': '15'}, 'components': {'worker': {'gpus': 1}}}"));
+            assertThat(ray.tasks("worker")).isEmpty();
+
+            // when a job occupies two, and one of them and the master are killed
+            var brake = Files.createFile(bed.file("brake"));
+            var job = ray.client("head", SQUARES + " 100 " + brake.getParent());
+            job.await(
+                    "two busy workers",
+                    () -> ray.tasks("worker").stream()
+                                    .map(bed::file)
+                                    .filter(Files::exists)
+                                    .count()
+                            == 2);
+            assertThat(bed.shell.run("ss -Hltn").lines()).allMatch(line -> line.contains("127.0.0.1"));
+            ray.crash(ray.tasks("worker").getFirst());
+            ray.surviveMasterRestart();
+            Files.delete(brake);
+
+            // then
+            assertThat(job.expect(0)).contains("sum=328350");
+            bed.await("idle workers to leave", () -> ray.tasks("worker").isEmpty());
+            assertThat(ray.client(
+                                    "head",
+                                    "bin/run python -c 'import ray; print(ray.get(ray.remote(num_cpus=0, num_gpus=1)(lambda: ray.get_gpu_ids()).remote()))'")
+                            .expect(0))
+                    .contains("[0]");
+            bed.shell.run("moor rm ray");
+            assertThat(bed.foreignProcesses()).isEmpty();
+        }
+    }
+}

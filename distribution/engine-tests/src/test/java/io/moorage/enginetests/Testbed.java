@@ -1,0 +1,153 @@
+package io.moorage.enginetests;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A master and an agent in a network namespace that has only loopback. One testbed runs at a time. */
+final class Testbed implements AutoCloseable {
+    private static final String API = "http://127.0.0.1:5050";
+    static final String CLUSTERS = API + "/moorage/v1/workloads/engine";
+
+    final Shell shell;
+    private final Shell outside = Shell.create();
+    private final FileChannel lock;
+    private final Shell.Job holder;
+    private final String namespace;
+    private Shell.Job master;
+
+    Testbed(String... engines) throws Exception {
+        lock = FileChannel.open(
+                Files.createDirectories(Shell.CACHE).resolve("tests.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        lock.lock();
+        for (var engine : engines) {
+            Example.of(engine).install(outside);
+        }
+        holder = outside.start("exec unshare --net sh -ec 'ip link set lo up; touch $HOME/isolated; exec cat'");
+        holder.await("the namespace", () -> Files.exists(file("isolated")));
+        namespace = namespace(holder.process().toHandle());
+        assertThat(namespace).isNotEmpty().isNotEqualTo(namespace(ProcessHandle.current()));
+        shell = new Shell(
+                outside.home(),
+                List.of("nsenter", "--net", "--target=" + holder.process().pid()));
+        assertThat(shell.run("ip route")).isEmpty();
+        try {
+            master = startMaster();
+            shell.start(
+                            "exec moor agent --master=127.0.0.1:5050 --data=$HOME/agent --ip=127.0.0.1 --runtime=process --resources='cpus:8;mem:16384;disk:16384;gpus:2'")
+                    .await(
+                            "the agent",
+                            () -> !get(API + "/slaves").path("slaves").isEmpty());
+        } catch (AssertionError notStarted) {
+            close();
+            throw notStarted;
+        }
+    }
+
+    private Shell.Job startMaster() throws Exception {
+        var started = shell.start("exec moor master --http=127.0.0.1:5050 --data=$HOME/master");
+        started.await("the master", () -> get(CLUSTERS).has("workloads"));
+        return started;
+    }
+
+    void restartMaster() throws Exception {
+        master.process().destroyForcibly().waitFor();
+        master = startMaster();
+        await("the agent", () -> get(API + "/slaves").at("/slaves/0/active").asBoolean());
+    }
+
+    Path file(String name) {
+        return outside.home().resolve(name);
+    }
+
+    /** Returns the JSON at a URL, or a missing node if the request fails. */
+    JsonNode get(String url) throws Exception {
+        return Example.JSON.readTree(shell.run("curl -fs -m 60 --noproxy '*' '%s' || true".formatted(url)));
+    }
+
+    void await(String description, Callable<Boolean> condition) throws Exception {
+        master.await(description, condition);
+    }
+
+    /** Starts a cluster with {@code moor run}, and waits until it is ready. */
+    Deployment run(Example example) throws Exception {
+        assertThat(shell.run("moor run " + example.write(shell.home()))).contains("http://127.0.0.1:", "Submit a job");
+        return new Deployment(this, example.id());
+    }
+
+    /** Returns the processes whose {@code MESOS_SANDBOX} contains the text, such as a task ID. */
+    List<ProcessHandle> processes(String text) {
+        return ProcessHandle.allProcesses()
+                .filter(process -> namespace(process).equals(namespace))
+                .filter(process ->
+                        environment(process).getOrDefault("MESOS_SANDBOX", "").contains(text))
+                .toList();
+    }
+
+    /** Returns the command lines of all processes in the namespace except Moorage's own. */
+    List<String> foreignProcesses() {
+        return foreign().map(Testbed::commandLine).toList();
+    }
+
+    void killForeignProcesses() throws Exception {
+        await(
+                "killed processes to exit",
+                () -> foreign().filter(ProcessHandle::destroyForcibly).toList().isEmpty());
+    }
+
+    private Stream<ProcessHandle> foreign() {
+        return processes("").stream()
+                .filter(process -> process.pid() != holder.process().pid()
+                        && !commandLine(process).matches(".*(/launcher/target/|keeper).*"));
+    }
+
+    private static String commandLine(ProcessHandle process) {
+        return process.info().commandLine().orElse("");
+    }
+
+    static Map<String, String> environment(ProcessHandle process) {
+        try {
+            return Stream.of(new String(Files.readAllBytes(Path.of("/proc/" + process.pid() + "/environ")), UTF_8)
+                            .split("\0", -1))
+                    .map(entry -> entry.split("=", 2))
+                    .filter(pair -> pair.length == 2)
+                    .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> first));
+        } catch (IOException exited) {
+            return Map.of();
+        }
+    }
+
+    private static String namespace(ProcessHandle process) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/ns/net"))
+                    .toString();
+        } catch (IOException exited) {
+            return "";
+        }
+    }
+
+    /** Kills everything in the namespace, and keeps the output of the tasks. */
+    @Override
+    public void close() throws Exception {
+        try (lock) {
+            for (var left = processes(""); !left.isEmpty(); left = processes("")) {
+                left.forEach(ProcessHandle::destroyForcibly);
+            }
+            outside.run(
+                    "find $HOME \\( -name 'std???' -o -name syslog \\) -exec tail -n 300 {} + >distribution/engine-tests/target/logs/tasks-${HOME##*/}.log; rm -rf $HOME");
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.moorage.engines;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskState;
+import io.moorage.engines.cluster.Cluster;
+import io.moorage.engines.cluster.Clusters;
+import io.moorage.engines.cluster.Controller;
+import io.moorage.engines.cluster.Instance;
+import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.model.Component;
+import io.moorage.engines.model.Placeholders;
+import io.moorage.engines.model.Variables;
+import io.moorage.engines.template.Supervisor;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.Workload.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds the report on a cluster that the CLI and the web UI show. */
+record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, Instant now) {
+    /** The step of elapsed times. A changing message keeps {@code moor run} waiting; the supervisor limits each wait. */
+    private static final int STEP_SECONDS = 15;
+
+    Workload build() {
+        ObjectNode definition = cluster.definition().deepCopy();
+        definition.remove("kind");
+        var report = new Workload(cluster.id(), cluster.role()).definition(definition);
+        var instances = clusters.instances(cluster.id());
+        instances.forEach(task -> report.task(task.launch().component(), task.taskId(), task.agentId(), task.state()));
+        if (cluster.phase() != Cluster.Phase.ACTIVE) {
+            return instances.isEmpty()
+                    ? report.state(State.SUCCEEDED)
+                            .message(
+                                    "Stopped, and its data is kept. Restart it with 'moor run', or delete the data with 'moor rm %s --purge'."
+                                            .formatted(cluster.id()))
+                    : report.state(State.STOPPING);
+        }
+        var spec = clusters.spec(cluster);
+        instances.stream()
+                .flatMap(task -> activity(task).stream())
+                .findFirst()
+                .ifPresent(message -> report.state(State.STARTING).message(message));
+        spec.components().values().forEach(component -> addComponent(report, component));
+        addFailures(report, spec);
+        var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, cluster.id()));
+        for (var component : spec.components().values()) {
+            clusters.first(cluster.id(), component).ifPresent(first -> {
+                variables.putAll(first.launch().address());
+                variables.put(Variables.taskOf(component), first.taskId().value());
+            });
+        }
+        spec.endpoints()
+                .forEach((name, text) ->
+                        Placeholders.fill(text, variables).ifPresent(address -> report.endpoint(name, address)));
+        spec.hints()
+                .forEach((title, text) ->
+                        Placeholders.fill(text, variables).ifPresent(command -> report.hint(title, command)));
+        return report;
+    }
+
+    private void addComponent(Workload report, Component component) {
+        int ready = clusters.ready(cluster.id(), component);
+        int desired = clusters.desired(cluster, component);
+        if (component.scaling().scalable()) {
+            report.scalableComponent(component.name(), ready, desired);
+        } else {
+            report.component(component.name(), ready, desired);
+        }
+        controller
+                .waiting(cluster, component)
+                .ifPresent(work -> report.waiting(work).message(String.join(" ", work.sentences())));
+    }
+
+    /** Adds final failures last, so that their message is the one shown. */
+    private void addFailures(Workload report, ClusterSpec spec) {
+        spec.components().keySet().stream()
+                .flatMap(name ->
+                        clusters
+                                .history(cluster.id(), name)
+                                .failure()
+                                .map(failure -> Map.entry(name, failure))
+                                .stream())
+                .sorted(Comparator.comparing(entry -> entry.getValue().permanent()))
+                .forEach(entry -> {
+                    var failure = entry.getValue();
+                    report.task(entry.getKey(), failure.taskId(), failure.agentId(), TaskState.TASK_FAILED);
+                    if (failure.permanent()) {
+                        report.state(State.FAILED);
+                    }
+                    if (failure.delaysLaunch(now)) {
+                        report.message(failure.message());
+                    }
+                });
+    }
+
+    private Optional<String> activity(Instance task) {
+        var name = task.launch().name();
+        long seconds = Duration.between(task.since(), now).toSeconds() / STEP_SECONDS * STEP_SECONDS;
+        var elapsed = seconds > 0 ? " (%d s)".formatted(seconds) : "";
+        if (task.state() == TaskState.TASK_UNREACHABLE) {
+            return Optional.of("The agent of %s is unreachable".formatted(name));
+        }
+        return switch (task.goal()) {
+            case DRAIN -> Optional.of("Decommissioning " + name + elapsed);
+            case STOP -> Optional.of("Stopping " + name);
+            case RUN ->
+                task.ready()
+                        ? Optional.empty()
+                        : Optional.of(Supervisor.installedMegabytes(task.report())
+                                        .map(size -> "Installing %s on %s: %d MB"
+                                                .formatted(
+                                                        clusters.spec(cluster).name(),
+                                                        task.launch().ip(),
+                                                        size))
+                                        .orElse("Starting " + name)
+                                + elapsed);
+        };
+    }
+}

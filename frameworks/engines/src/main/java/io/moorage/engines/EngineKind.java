@@ -1,0 +1,147 @@
+package io.moorage.engines;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.engines.cluster.Cluster;
+import io.moorage.engines.cluster.Clusters;
+import io.moorage.engines.cluster.Controller;
+import io.moorage.engines.model.ClusterReader;
+import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.template.Templates;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadKind;
+import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.spec.Admission;
+import io.moorage.workload.volume.PersistentVolumes;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The requests that create, change and remove clusters. */
+record EngineKind(Clusters clusters, Controller controller) implements WorkloadKind {
+    static final int CLUSTERS_MAX = 1000;
+    private static final int DEFINITION_CHARS_MAX = 128 * 1024;
+
+    @Override
+    public Collection<String> ids() {
+        return clusters.all().keySet();
+    }
+
+    @Override
+    public Optional<Workload> find(Turn turn, String id) {
+        return clusters.find(id).map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now()).build());
+    }
+
+    @Override
+    public Runnable prepare(Change change, Cursor definition) {
+        if (definition.node().toString().length() > DEFINITION_CHARS_MAX) {
+            throw new RejectedException(
+                    422,
+                    "The definition exceeds %d characters. Fetch large files with 'uris'."
+                            .formatted(DEFINITION_CHARS_MAX));
+        }
+        // ClusterReader rejects unknown fields, after it has merged the definition with its template.
+        definition.node().fieldNames().forEachRemaining(definition::get);
+        var template = template(definition);
+        var spec = ClusterReader.read(template, definition.node(), definition.problems());
+        if (!definition.problems().all().isEmpty()) {
+            return () -> {};
+        }
+        var role = spec.hasVolumes() ? PersistentVolumes.roleFor(change.role()) : change.role();
+        var cluster = new Cluster(
+                change.id(), role, template, definition.node(), admit(change, role, spec), Cluster.Phase.ACTIVE);
+        conflict(cluster, spec).ifPresent(message -> {
+            throw new RejectedException(409, message);
+        });
+        return () -> clusters.put(cluster);
+    }
+
+    private static JsonNode template(Cursor definition) {
+        var given = definition.get("template");
+        return given.isObject()
+                ? given
+                : Templates.find(given.asText()).orElseGet(() -> {
+                    definition.invalidAt(
+                            "template",
+                            "Unknown template '%s'. Use one of %s, or an object.",
+                            Cursor.shorten(given.asText()),
+                            Templates.NAMES);
+                    return JsonText.object();
+                });
+    }
+
+    /** Applies the launch policy, and returns the user of each component that has one. */
+    private Map<String, String> admit(Change change, Role role, ClusterSpec spec) {
+        var users = new HashMap<String, String>();
+        spec.components().forEach((name, component) -> {
+            var admission = Admission.of(
+                    change.turn().caller(),
+                    component.task().withIdentity(role, component.task().user()),
+                    clusters.find(change.id()).map(stored -> stored.taskSpec(component)));
+            admission.rejection().ifPresent(message -> {
+                throw new RejectedException(403, message);
+            });
+            admission.spec().user().ifPresent(user -> users.put(name, user));
+        });
+        return users;
+    }
+
+    private Optional<String> conflict(Cluster cluster, ClusterSpec spec) {
+        var stored = clusters.find(cluster.id());
+        if (stored.isEmpty() && clusters.all().size() >= CLUSTERS_MAX) {
+            return Optional.of("The limit of %d clusters is reached. Remove one first.".formatted(CLUSTERS_MAX));
+        }
+        if (stored.isPresent() && stored.get().phase() == Cluster.Phase.PURGED) {
+            return Optional.of("Cluster '%s' is being deleted. Retry when it is gone.".formatted(cluster.id()));
+        }
+        if (stored.isPresent() && !stored.get().role().equals(cluster.role())) {
+            return Optional.of("Cluster '%s' cannot move from role '%s' to '%s'. Delete it first."
+                    .formatted(
+                            cluster.id(),
+                            stored.get().role().value(),
+                            cluster.role().value()));
+        }
+        if (!clusters.roles().hasRoom(cluster.role())) {
+            return Optional.of(RoleUse.noRoom(cluster.role()));
+        }
+        return spec.components().values().stream()
+                .flatMap(component -> cluster.member(component, 0).volumes().stream())
+                .flatMap(request -> clusters.volumes().conflict(request).stream())
+                .findFirst();
+    }
+
+    @Override
+    public void scale(Change change, String component, int count) {
+        var cluster = clusters.find(change.id()).orElseThrow();
+        if (cluster.phase() != Cluster.Phase.ACTIVE) {
+            throw new RejectedException(
+                    409, "Cluster '%s' was removed. Start it with 'moor run'.".formatted(change.id()));
+        }
+        var scaled = cluster.withCount(component, count);
+        var problems = new Problems(Dialect.NATIVE);
+        ClusterReader.read(scaled.template(), scaled.definition(), problems);
+        if (!problems.all().isEmpty()) {
+            throw new RejectedException(422, problems.all().getFirst().message());
+        }
+        clusters.put(scaled);
+        if (change.force()) {
+            controller.skipDrain(change.turn(), scaled, component);
+        }
+    }
+
+    @Override
+    public void remove(Change change) {
+        clusters.find(change.id())
+                .filter(cluster -> cluster.phase() != Cluster.Phase.PURGED)
+                .ifPresent(cluster ->
+                        clusters.put(cluster.in(change.purge() ? Cluster.Phase.PURGED : Cluster.Phase.REMOVED)));
+    }
+}

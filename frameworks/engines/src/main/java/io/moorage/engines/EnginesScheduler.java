@@ -1,0 +1,64 @@
+package io.moorage.engines;
+
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.Start;
+import io.moorage.engines.cluster.Clusters;
+import io.moorage.engines.cluster.Controller;
+import io.moorage.engines.template.Templates;
+import io.moorage.workload.Turn;
+import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.kind.KindRoutes;
+import io.moorage.workload.spec.Admission;
+import java.util.Map;
+
+/** Connects the master's events and requests to the clusters. */
+final class EnginesScheduler extends TurnScheduler {
+    private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
+
+    private final Clusters clusters;
+    private final Controller controller;
+
+    EnginesScheduler(Start start, FrameworkInfo framework) {
+        clusters = new Clusters(start.state());
+        controller = new Controller(clusters, framework);
+    }
+
+    @Override
+    protected void on(Turn turn, SchedulerEvent event) {
+        controller.on(turn, event);
+    }
+
+    @Override
+    protected Response answer(Turn turn, Request request) {
+        if (request.method().equals("GET") && request.path().startsWith(TEMPLATES_PATH)) {
+            return Templates.find(request.path().substring(TEMPLATES_PATH.length()))
+                    .map(template -> Answer.json(200, template))
+                    .orElseGet(
+                            () -> Answer.message(404, "Unknown template. Use one of %s.".formatted(Templates.NAMES)));
+        }
+        return KindRoutes.answer(new EngineKind(clusters, controller), turn, request);
+    }
+
+    @Override
+    protected Map<String, String> violations(Turn turn) {
+        return Admission.violations(
+                turn.caller(),
+                clusters.all().values().stream()
+                        .flatMap(cluster -> clusters.spec(cluster).components().values().stream()
+                                .map(component -> Map.entry(cluster.id(), cluster.taskSpec(component)))));
+    }
+
+    @Override
+    protected Response failure() {
+        return Answer.message(500, "Internal error in the engines framework. See the log for details.");
+    }
+
+    @Override
+    protected void settle(Turn turn) {
+        controller.settle(turn);
+    }
+}

@@ -1,0 +1,57 @@
+package io.moorage.engines.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.engines.model.Component;
+import io.moorage.workload.gang.Member;
+import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.volume.VolumeSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A stored cluster.
+ *
+ * @param template a copy of the template, so that upgrading the plugin restarts nothing
+ * @param users the admitted user of each component that has one
+ */
+public record Cluster(
+        String id, Role role, JsonNode template, JsonNode definition, Map<String, String> users, Phase phase) {
+
+    /** Whether the cluster should run. A REMOVED cluster stays stored while it has volumes. */
+    public enum Phase {
+        ACTIVE,
+        REMOVED,
+        PURGED
+    }
+
+    public Cluster in(Phase next) {
+        return new Cluster(id, role, template, definition, users, next);
+    }
+
+    public Cluster withCount(String component, int count) {
+        JsonNode changed = definition.deepCopy();
+        changed.withObjectProperty("components").withObjectProperty(component).put("count", count);
+        return new Cluster(id, role, template, changed, users, phase);
+    }
+
+    public TaskSpec taskSpec(Component component) {
+        return component.task().withIdentity(role, Optional.ofNullable(users.get(component.name())));
+    }
+
+    /** Returns the placement requirements of an instance. */
+    public Member member(Component component, int index) {
+        return new Member(component.name(), index, taskSpec(component), component.portCount())
+                .withVolumes(
+                        id,
+                        component.volumeMib() == 0
+                                ? List.of()
+                                : List.of(new VolumeSpec("data", component.volumeMib())));
+    }
+
+    /** Returns the name of an instance in the launch queue, which is also the key of its volume. */
+    String key(String component, int index) {
+        return id + "/" + component + "-" + index;
+    }
+}

@@ -1,0 +1,173 @@
+package io.moorage.engines.cluster;
+
+import io.moorage.api.Blob;
+import io.moorage.engines.model.ClusterReader;
+import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.model.Component;
+import io.moorage.engines.template.Supervisor;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.state.StateTable;
+import io.moorage.workload.task.InstanceTracker;
+import io.moorage.workload.volume.PersistentVolumes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/** The plugin's durable state. It tracks which clusters have changed, so that a turn plans only those. */
+public final class Clusters {
+    private final StateStore store;
+    private final StateTable<Cluster> clusters;
+    private final StateTable<ComponentHistory> histories;
+    private final StateTable<Instance> tasks;
+    private final PersistentVolumes volumes;
+    private final RoleUse roles = new RoleUse();
+    private final InstanceTracker<String, Instance> tracker =
+            new InstanceTracker<>(task -> task.launch().cluster());
+    private final Map<String, ClusterSpec> specs = new HashMap<>();
+    private final Set<String> changed = new TreeSet<>();
+
+    public Clusters(Map<String, Blob> stored) {
+        store = new StateStore(stored);
+        clusters = store.table("cluster", Cluster.class);
+        histories = store.table("component", ComponentHistory.class);
+        tasks = store.table("task", Instance.class);
+        for (var table : List.of(clusters, histories, tasks)) {
+            if (!table.unreadable().isEmpty()) {
+                // Continuing could start a second NameNode, or give one tenant's volumes to another.
+                throw new IllegalStateException(
+                        "Cannot read the records %s. Restore a backup.".formatted(table.unreadable()));
+            }
+        }
+        volumes = new PersistentVolumes("engines", store, roles);
+        all().values().forEach(cluster -> roles.add(cluster.role()));
+        tasks.all().values().forEach(tracker::put);
+    }
+
+    public Map<String, Cluster> all() {
+        return clusters.all();
+    }
+
+    public Optional<Cluster> find(String id) {
+        return clusters.get(id);
+    }
+
+    public ClusterSpec spec(Cluster cluster) {
+        return specs.computeIfAbsent(
+                cluster.id(),
+                id -> ClusterReader.read(cluster.template(), cluster.definition(), new Problems(Dialect.NATIVE)));
+    }
+
+    /** Stores a cluster and clears its failures, so that failed components are tried again. */
+    public void put(Cluster cluster) {
+        boolean created = find(cluster.id()).isEmpty();
+        clusters.put(cluster.id(), cluster);
+        if (created) {
+            roles.add(cluster.role());
+        }
+        specs.remove(cluster.id());
+        historiesOf(cluster).forEach((key, history) -> histories.put(key, history.withFailure(Optional.empty())));
+        changed.add(cluster.id());
+    }
+
+    void delete(Cluster cluster) {
+        clusters.remove(cluster.id());
+        roles.remove(cluster.role());
+        specs.remove(cluster.id());
+        historiesOf(cluster).keySet().forEach(histories::remove);
+    }
+
+    private Map<String, ComponentHistory> historiesOf(Cluster cluster) {
+        return new TreeMap<>(histories.all().subMap(cluster.id() + "/", cluster.id() + "/~"));
+    }
+
+    public ComponentHistory history(String cluster, String component) {
+        return histories.get(cluster + "/" + component).orElse(ComponentHistory.NONE);
+    }
+
+    void updateHistory(String cluster, String component, UnaryOperator<ComponentHistory> change) {
+        histories.put(cluster + "/" + component, change.apply(history(cluster, component)));
+    }
+
+    public List<Instance> instances(String cluster) {
+        return tracker.of(cluster);
+    }
+
+    List<Instance> instances(String cluster, String component) {
+        return instances(cluster).stream()
+                .filter(task -> task.launch().component().equals(component))
+                .toList();
+    }
+
+    /** Returns an instance of the component that is not being stopped. */
+    public Optional<Instance> first(String cluster, Component component) {
+        return instances(cluster, component.name()).stream()
+                .filter(task -> task.goal() == Instance.Goal.RUN)
+                .findFirst();
+    }
+
+    public int ready(String cluster, Component component) {
+        return (int) instances(cluster, component.name()).stream()
+                .filter(Instance::ready)
+                .count();
+    }
+
+    /** Returns the number of instances to run. Falling demand stops none, because elastic instances leave by themselves. */
+    public int desired(Cluster cluster, Component component) {
+        var scaling = component.scaling();
+        int demand = scaling.demandFrom()
+                .flatMap(source -> first(cluster.id(), spec(cluster).component(source)))
+                .map(source -> Supervisor.demand(source.report()))
+                .orElse(0);
+        long running = instances(cluster.id(), component.name()).stream()
+                .filter(task -> task.goal() == Instance.Goal.RUN)
+                .count();
+        return Math.clamp(Math.max(demand, running), scaling.count(), scaling.max());
+    }
+
+    void putInstance(Instance task) {
+        tasks.put(task.taskId().value(), task);
+        if (!tracker.put(task).equals(Optional.of(task))) {
+            changed.add(task.launch().cluster());
+        }
+    }
+
+    void removeInstance(Instance task) {
+        tasks.remove(task.taskId().value());
+        tracker.remove(task);
+        changed.add(task.launch().cluster());
+    }
+
+    void markAllChanged() {
+        changed.addAll(all().keySet());
+    }
+
+    List<Cluster> changed() {
+        return changed.stream().flatMap(id -> find(id).stream()).toList();
+    }
+
+    public PersistentVolumes volumes() {
+        return volumes;
+    }
+
+    public RoleUse roles() {
+        return roles;
+    }
+
+    InstanceTracker<String, Instance> tracker() {
+        return tracker;
+    }
+
+    void flush(Turn turn) {
+        changed.clear();
+        store.flush(turn);
+    }
+}

@@ -1,0 +1,151 @@
+package io.moorage.engines.cluster;
+
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Offer;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engines.model.Component;
+import io.moorage.workload.Turn;
+import io.moorage.workload.WakeTimer;
+import io.moorage.workload.gang.Assignment;
+import io.moorage.workload.gang.Gang;
+import io.moorage.workload.gang.GangPlacer;
+import io.moorage.workload.launch.OfferDemand;
+import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.task.EventDispatcher;
+import io.moorage.workload.task.Reconciliation;
+import io.moorage.workload.task.StatusUpdates;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Handles the master's events, and keeps the launch queue equal to what the clusters lack. */
+public final class Controller implements EventDispatcher.Planner {
+    /** The size of environments after which a turn launches no more, which keeps its batch within the limit. */
+    private static final int LAUNCH_CHARS_MAX = 1024 * 1024;
+
+    private final Clusters clusters;
+    private final Reconciliation<Instance> reconciliation;
+    private final EventDispatcher<Instance> dispatcher;
+    private final GangPlacer placer;
+    private final OfferDemand demand;
+    private final WakeTimer timer = new WakeTimer();
+    private final Map<String, List<String>> waiting = new HashMap<>();
+    private long launchChars;
+
+    public Controller(Clusters clusters, FrameworkInfo framework) {
+        this.clusters = clusters;
+        var updates = new TaskUpdates(clusters);
+        reconciliation = new Reconciliation<>(clusters.tracker(), updates);
+        dispatcher = new EventDispatcher<>(
+                reconciliation,
+                new StatusUpdates<>(clusters.tracker(), reconciliation, updates, status -> false),
+                this);
+        placer = new GangPlacer(this::launch, clusters.volumes());
+        demand = new OfferDemand(framework, clusters.roles());
+    }
+
+    public void on(Turn turn, SchedulerEvent event) {
+        placer.on(turn, event);
+        dispatcher.on(turn, event);
+    }
+
+    @Override
+    public void subscribed() {
+        demand.subscribed();
+        clusters.markAllChanged();
+    }
+
+    @Override
+    public void offered(Turn turn, List<Offer> offers) {
+        launchChars = 0;
+        var unused = placer.offered(turn, offers).stream().map(Offer::id).toList();
+        if (!unused.isEmpty()) {
+            turn.call(new SchedulerCall.Decline(unused, OfferRound.SOMEBODY_WAITS));
+        }
+    }
+
+    @Override
+    public void awake(Turn turn) {
+        timer.fired();
+        clusters.markAllChanged();
+    }
+
+    private List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> places) {
+        var cluster =
+                clusters.find(gang.id().substring(0, gang.id().indexOf('/'))).orElseThrow();
+        var place = places.getFirst();
+        var task = new TaskFactory(
+                        clusters,
+                        cluster,
+                        clusters.spec(cluster).component(place.member().component()))
+                .launch(turn, place);
+        launchChars += task.command().environment().values().stream()
+                .mapToLong(String::length)
+                .sum();
+        if (launchChars > LAUNCH_CHARS_MAX) {
+            waiting.values().forEach(ids -> ids.forEach(id -> placer.cancel(turn, id)));
+            clusters.markAllChanged();
+        }
+        return List.of(task);
+    }
+
+    /** Plans the clusters that changed in this turn, and stores the result. */
+    public void settle(Turn turn) {
+        if (reconciliation.subscribed()) {
+            reconciliation.settle(turn);
+            clusters.changed().forEach(cluster -> plan(turn, cluster));
+            placer.settle(turn, demand, Set.of(), Set.of());
+            timer.wakeAt(
+                    turn,
+                    Collections.min(List.of(
+                            placer.wakeAt(),
+                            reconciliation.wakeAt(turn.now()),
+                            demand.nextRevival().orElse(Instant.MAX))));
+        }
+        clusters.flush(turn);
+    }
+
+    private void plan(Turn turn, Cluster cluster) {
+        for (var component : clusters.spec(cluster).components().keySet()) {
+            clusters.history(cluster.id(), component)
+                    .failure()
+                    .map(failure -> failure.backoff().notBefore())
+                    .filter(turn.now()::isBefore)
+                    .ifPresent(retry -> timer.wakeAt(turn, retry));
+        }
+        var launches = new Planner(clusters, cluster, turn).plan();
+        var ids = launches.stream().map(Gang::id).toList();
+        waiting.getOrDefault(cluster.id(), List.of()).stream()
+                .filter(id -> !ids.contains(id))
+                .forEach(id -> placer.cancel(turn, id));
+        launches.forEach(gang -> placer.submit(turn, gang));
+        if (ids.isEmpty()) {
+            waiting.remove(cluster.id());
+        } else {
+            waiting.put(cluster.id(), ids);
+        }
+    }
+
+    /** Stops the component's surplus instances without waiting for their stop hooks. */
+    public void skipDrain(Turn turn, Cluster cluster, String component) {
+        plan(turn, cluster);
+        clusters.instances(cluster.id(), component).stream()
+                .filter(task -> task.goal() == Instance.Goal.DRAIN)
+                .forEach(new Planner(clusters, cluster, turn)::stop);
+    }
+
+    /** Explains why the component's first waiting instance has no agent. */
+    public Optional<WaitingWork> waiting(Cluster cluster, Component component) {
+        return waiting.getOrDefault(cluster.id(), List.of()).stream()
+                .filter(id -> id.startsWith(cluster.id() + "/" + component.name() + "-"))
+                .findFirst()
+                .flatMap(placer::explain);
+    }
+}

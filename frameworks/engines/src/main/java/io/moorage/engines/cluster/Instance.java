@@ -1,0 +1,61 @@
+package io.moorage.engines.cluster;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.engines.template.Supervisor;
+import io.moorage.workload.LaunchedTask;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * A stored task that has not terminated.
+ *
+ * @param report the supervisor's latest report
+ * @param since when the goal was set
+ */
+public record Instance(
+        TaskId taskId, AgentId agentId, Launch launch, TaskState state, int report, Goal goal, Instant since)
+        implements LaunchedTask {
+
+    /** What the task should do. It only moves forward: DRAIN leaves time for the stop hook, and STOP does not. */
+    public enum Goal {
+        RUN,
+        DRAIN,
+        STOP
+    }
+
+    /**
+     * The facts that are fixed at launch.
+     *
+     * @param elastic whether the instance was added on demand, and may leave by itself
+     * @param address the variables through which other components reach the instance
+     * @param location the agent's attributes that constraints compare
+     * @param inputs digests of the settings and addresses that the instance was given
+     */
+    public record Launch(
+            String cluster,
+            String component,
+            int index,
+            boolean elastic,
+            String ip,
+            Map<String, String> address,
+            Map<String, String> location,
+            Map<String, String> inputs) {
+        public String name() {
+            return component + "-" + index;
+        }
+    }
+
+    public boolean ready() {
+        return goal == Goal.RUN && state == TaskState.TASK_RUNNING && Supervisor.ready(report);
+    }
+
+    Instance withStatus(TaskState nextState, int nextReport) {
+        return new Instance(taskId, agentId, launch, nextState, nextReport, goal, since);
+    }
+
+    Instance withGoal(Goal next, Instant now) {
+        return new Instance(taskId, agentId, launch, state, report, next, now);
+    }
+}

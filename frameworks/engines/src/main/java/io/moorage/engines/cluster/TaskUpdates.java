@@ -1,0 +1,86 @@
+package io.moorage.engines.cluster;
+
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.engines.cluster.ComponentHistory.Failure;
+import io.moorage.engines.model.ClusterSpec;
+import io.moorage.engines.model.Component;
+import io.moorage.engines.template.Supervisor;
+import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.launch.BackoffPolicy;
+import io.moorage.workload.task.InstanceListener;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Records status updates. A component that has never been ready with its settings is not restarted indefinitely. */
+record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
+    private static final int ATTEMPTS_MAX = 3;
+    private static final BackoffPolicy BACKOFF = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
+
+    @Override
+    public void reached(Turn turn, Instance task, TaskStatus status) {
+        var updated = task.withStatus(status.state(), Supervisor.report(status).orElse(task.report()));
+        clusters.putInstance(updated);
+        if (updated.ready() && !task.ready()) {
+            component(task)
+                    .ifPresent(component -> clusters.updateHistory(
+                            task.launch().cluster(),
+                            component.name(),
+                            history -> history.readyWith(component.digest())));
+        }
+    }
+
+    @Override
+    public void unreachable(Turn turn, Instance task) {
+        clusters.putInstance(task.withStatus(TaskState.TASK_UNREACHABLE, task.report()));
+    }
+
+    @Override
+    public void ended(Turn turn, Instance task, TaskStatus status) {
+        clusters.removeInstance(task);
+        boolean failed = status.state() == TaskState.TASK_FAILED
+                || status.state() == TaskState.TASK_ERROR
+                || (status.state() == TaskState.TASK_FINISHED && !task.launch().elastic());
+        if (failed && task.goal() == Instance.Goal.RUN && !status.disrupted()) {
+            component(task).ifPresent(component -> recordFailure(turn.now(), task, component, status));
+        }
+    }
+
+    private void recordFailure(Instant now, Instance task, Component component, TaskStatus status) {
+        var history = clusters.history(task.launch().cluster(), component.name());
+        boolean proven = history.readyDigest().equals(component.digest());
+        var previous = history.failure().map(Failure::backoff).filter(last -> !proven || !last.forgotten(BACKOFF, now));
+        // Tasks that were launched together count as one attempt.
+        var backoff = previous.filter(last -> task.since().isBefore(last.notBefore()))
+                .orElseGet(() -> Backoff.afterFailure(previous, BACKOFF, now));
+        var setupError = Supervisor.setupError(spec(task).name(), component.program(), status);
+        var message = "%s failed on %s: %.1024s"
+                .formatted(task.launch().name(), task.launch().ip(), setupError.orElse(status.message()));
+        var failure = new Failure(
+                task.taskId(),
+                task.agentId(),
+                message,
+                backoff,
+                !proven && (setupError.isPresent() || backoff.failures() >= ATTEMPTS_MAX));
+        if (history.failure().filter(Failure::permanent).isEmpty()) {
+            clusters.updateHistory(
+                    task.launch().cluster(), component.name(), stored -> stored.withFailure(Optional.of(failure)));
+        }
+    }
+
+    /** Excludes a drain: the master has stored its kill, and repeating it would replace the grace period. */
+    @Override
+    public boolean stopping(Instance task) {
+        return task.goal() == Instance.Goal.STOP;
+    }
+
+    private ClusterSpec spec(Instance task) {
+        return clusters.spec(clusters.find(task.launch().cluster()).orElseThrow());
+    }
+
+    private Optional<Component> component(Instance task) {
+        return Optional.ofNullable(spec(task).components().get(task.launch().component()));
+    }
+}

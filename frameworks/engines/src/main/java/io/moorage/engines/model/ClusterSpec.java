@@ -1,0 +1,25 @@
+package io.moorage.engines.model;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+
+/**
+ * A validated definition, merged with its template.
+ *
+ * @param name the engine's name, such as {@code ray}
+ * @param components the components by name, each after those that it depends on
+ */
+public record ClusterSpec(
+        String name,
+        Map<String, Component> components,
+        SortedMap<String, String> endpoints,
+        SortedMap<String, String> hints) {
+    public Component component(String componentName) {
+        return Objects.requireNonNull(components.get(componentName), componentName);
+    }
+
+    public boolean hasVolumes() {
+        return components.values().stream().anyMatch(component -> component.volumeMib() > 0);
+    }
+}

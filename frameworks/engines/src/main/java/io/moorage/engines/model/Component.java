@@ -1,0 +1,43 @@
+package io.moorage.engines.model;
+
+import io.moorage.workload.spec.TaskSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * A set of similar tasks in a cluster.
+ *
+ * @param after the components that must be ready before this one launches
+ * @param uses the components whose address must be known before this one launches
+ * @param ports the number of ports under each name
+ * @param volumeMib the size of each instance's persistent volume, or 0
+ * @param digest changes with every setting that needs a restart
+ */
+public record Component(
+        String name,
+        TaskSpec task,
+        Scaling scaling,
+        List<String> after,
+        List<String> uses,
+        SortedMap<String, Integer> ports,
+        int volumeMib,
+        Program program,
+        String digest) {
+
+    /**
+     * The number of instances.
+     *
+     * @param max the limit up to which the monitor of {@code demandFrom} can add instances; at least {@code count}
+     */
+    public record Scaling(int count, int max, boolean scalable, Optional<String> demandFrom) {}
+
+    public List<String> dependencies() {
+        return Stream.concat(after.stream(), uses.stream()).toList();
+    }
+
+    public int portCount() {
+        return ports.values().stream().mapToInt(Integer::intValue).sum();
+    }
+}

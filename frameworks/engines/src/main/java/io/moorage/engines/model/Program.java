@@ -1,0 +1,29 @@
+package io.moorage.engines.model;
+
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * What a component's supervisor runs.
+ *
+ * @param version the version to install unless {@code home} is set, or empty
+ * @param java the supported Java versions, or none if the engine needs no Java
+ * @param hooks shell scripts by name
+ * @param files the text of files by path
+ * @param config the properties of configuration files by path
+ */
+public record Program(
+        String version,
+        String home,
+        List<Integer> java,
+        String javaHome,
+        List<Requirement> requires,
+        SortedMap<String, String> hooks,
+        SortedMap<String, String> files,
+        SortedMap<String, SortedMap<String, String>> config,
+        int readySeconds,
+        int stopSeconds) {
+
+    /** A shell command that must succeed before the engine starts, and the error message if it does not. */
+    public record Requirement(String check, String message) {}
+}
