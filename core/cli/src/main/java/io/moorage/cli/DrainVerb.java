@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "drain",
-        description = "Stop offering an agent's resources, kill its tasks and wait for them to exit.",
+        description = "Stop offering an agent's resources, move its service instances, then kill its other tasks.",
         footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
 final class DrainVerb extends AskingVerb {
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
@@ -29,6 +29,12 @@ final class DrainVerb extends AskingVerb {
             paramLabel = "TIME",
             description = "maximum kill grace period, such as 30s, 5m or 1h (default: each task's own)")
     private Optional<String> grace = Optional.empty();
+
+    @Option(
+            names = "--deadline",
+            paramLabel = "TIME",
+            description = "time for replacements to start before all tasks are killed; 0s kills at once (default: 5m)")
+    private Optional<String> deadline = Optional.empty();
 
     @Option(names = "--mark-gone", description = "permanently mark the agent as gone once it is drained")
     private boolean markGone;
@@ -49,7 +55,10 @@ final class DrainVerb extends AskingVerb {
     @Override
     ExitCode run() throws InterruptedException {
         var body = Json.object().put("markGone", markGone);
-        grace.map(DrainVerb::parsed).ifPresent(time -> body.put("maxGracePeriodSeconds", time.toMillis() / 1000.0));
+        deadline.map(text -> parsed("--deadline", text))
+                .ifPresent(time -> body.put("deadlineSeconds", time.toMillis() / 1000.0));
+        grace.map(text -> parsed("--grace", text))
+                .ifPresent(time -> body.put("maxGracePeriodSeconds", time.toMillis() / 1000.0));
         var agents = new Agents(master());
         String id = agents.find(agent);
         agents.decide(id, "drain", Optional.of(body));
@@ -62,12 +71,12 @@ final class DrainVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private static Duration parsed(String text) {
+    private static Duration parsed(String option, String text) {
         return Words.parsedDuration(text)
                 .orElseThrow(() -> FailedException.usage(
-                        "Invalid value for --grace: '%s'.".formatted(text),
+                        "Invalid value for %s: '%s'.".formatted(option, text),
                         "Expected a number followed by s, m or h.",
-                        "moor drain AGENT --grace 5m"));
+                        "moor drain AGENT %s 5m".formatted(option)));
     }
 
     private JsonNode drained(Agents agents, String id) throws InterruptedException {
@@ -88,7 +97,7 @@ final class DrainVerb extends AskingVerb {
                         "After %d s, %s still on the agent%s."
                                 .formatted(
                                         timeoutSeconds, tasks == 1 ? "1 task is" : tasks + " tasks are", waitsFor(now)),
-                        "Draining continues. Check progress with 'moor agents', or use a shorter --grace.");
+                        "Draining continues. Check progress with 'moor agents', or use a shorter --deadline or --grace.");
             }
             Thread.sleep(LOOK_EVERY);
         }

@@ -17,6 +17,7 @@ public final class Capabilities {
             ADVERTISED,
             "exec",
             "agent-unregister",
+            "drain-moves",
             "executors",
             "health-checks",
             "membership",

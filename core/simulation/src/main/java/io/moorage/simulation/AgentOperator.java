@@ -171,6 +171,15 @@ public final class AgentOperator {
         order(id, Promise.DRAINED, ticket -> new Command.DrainAgent(ticket, id, config));
     }
 
+    /** Drains the agent after plugins have had up to the given time to move their tasks. */
+    public void move(AgentId id, Duration time) {
+        world.trace("operator: drains %s within %s", id.value(), time);
+        order(
+                id,
+                Promise.DRAINED,
+                ticket -> new Command.DrainAgent(ticket, id, new DrainConfig(Optional.empty(), false), time));
+    }
+
     public void deactivate(AgentId id) {
         world.trace("operator: deactivates %s", id.value());
         order(id, Promise.DEACTIVATED, ticket -> new Command.DeactivateAgent(ticket, id));

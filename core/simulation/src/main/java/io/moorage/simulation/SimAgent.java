@@ -14,6 +14,7 @@ import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.HealthCheck;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -318,7 +319,11 @@ public final class SimAgent implements SimLink.End {
                 .check()
                 .ifPresent(check -> world.after(check.interval(), () -> {
                     if (mine == life && host.running().contains(config)) {
-                        var found = new CheckStatus.Tcp(Optional.of(world.chance(0.7)));
+                        boolean passes = world.chance(0.7);
+                        CheckStatus found = check.probe() instanceof HealthCheck.Http http
+                                ? new CheckStatus.Http(
+                                        Optional.of(passes && !http.path().equals("/never") ? 200 : 503))
+                                : new CheckStatus.Tcp(Optional.of(passes));
                         handle(new AgentInput.Checked(config.containerId(), found));
                         check(config, mine);
                     }

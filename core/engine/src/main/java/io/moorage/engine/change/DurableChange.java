@@ -65,7 +65,20 @@ public sealed interface DurableChange extends Change {
 
     /** An operator wants the agent's tasks ended; nothing of it is offered any more. */
     @TypeName("AgentDrainStarted")
-    record AgentDrainStarted(AgentId agentId, DrainConfig config, Instant at) implements DurableChange {}
+    record AgentDrainStarted(
+            AgentId agentId,
+            DrainConfig config,
+            Instant at,
+            @Requires("drain-moves") Optional<Instant> moveUntil) implements DurableChange {
+        public AgentDrainStarted {
+            moveUntil = moveUntil == null ? Optional.empty() : moveUntil;
+        }
+
+        /** Starts the kills at once, or ends the time for moving tasks. */
+        public AgentDrainStarted(AgentId agentId, DrainConfig config, Instant at) {
+            this(agentId, config, at, Optional.empty());
+        }
+    }
 
     /** Nothing of the draining agent runs. */
     @TypeName("AgentDrained")

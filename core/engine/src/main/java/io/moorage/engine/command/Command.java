@@ -216,7 +216,12 @@ public sealed interface Command {
     record DeactivateAgent(Ticket ticket, AgentId agentId) implements Command {}
 
     /** An operator wants that nothing more of an agent is offered, and its tasks ended. */
-    record DrainAgent(Ticket ticket, AgentId agentId, DrainConfig config) implements Command {}
+    record DrainAgent(Ticket ticket, AgentId agentId, DrainConfig config, Duration timeToMove) implements Command {
+        /** Kills the tasks at once, as Mesos does. */
+        public DrainAgent(Ticket ticket, AgentId agentId, DrainConfig config) {
+            this(ticket, agentId, config, Duration.ZERO);
+        }
+    }
 
     /** An operator says that an agent never comes back. */
     record MarkAgentGone(Ticket ticket, AgentId agentId) implements Command {}

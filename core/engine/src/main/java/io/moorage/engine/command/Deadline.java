@@ -24,6 +24,6 @@ public sealed interface Deadline {
     /** The framework has not said that it knows what became of the operation. */
     record OperationStatusAgain(FrameworkId frameworkId, OperationId operationId) implements Deadline {}
 
-    /** Somebody answered an inverse offer of the agent, and is asked again if it is still there. */
+    /** The agent's inverse offers are due again, or its drain may have waited long enough. */
     record InverseOfferAgain(AgentId agentId) implements Deadline {}
 }

@@ -19,18 +19,25 @@ import java.util.Optional;
 final class DrainAgentHandler implements Handler<DrainAgent> {
     @Override
     public Result handle(View view, DrainAgent command, Instant now) {
-        return NamedAgent.handle(view, command.agentId(), "drain", agent -> drain(view, agent, command.config(), now));
+        return NamedAgent.handle(view, command.agentId(), "drain", agent -> drain(view, agent, command, now));
     }
 
-    private static Result drain(View view, AdmittedAgent agent, DrainConfig config, Instant now) {
-        if (agent.drain().filter(known -> known.config().equals(config)).isPresent()) {
+    private static Result drain(View view, AdmittedAgent agent, DrainAgent command, Instant now) {
+        var config = command.config();
+        var moveUntil = DrainMoves.deadline(view, agent, command.timeToMove(), now);
+        if (agent.drain()
+                .filter(known ->
+                        known.config().equals(config) && known.moveUntil().equals(moveUntil))
+                .isPresent()) {
             return Result.Outcome.NOTHING;
         }
         var draft = new Result.Draft();
-        draft.change(new AgentDrainStarted(agent.id(), config, now));
+        draft.change(new AgentDrainStarted(agent.id(), config, now, moveUntil));
         view.agent(agent.id()).ifPresent(live -> {
             Rescinds.offersOf(view, draft, live, Cause.AGENT_WITHHELD);
-            tell(draft, live, Optional.of(config));
+            if (moveUntil.isEmpty()) {
+                tell(draft, live, Optional.of(config));
+            }
         });
         draft.effect(new Note("An operator started draining agent '%s'%s."
                 .formatted(agent.id().value(), config.markGone() ? ", which will then be marked gone" : "")));

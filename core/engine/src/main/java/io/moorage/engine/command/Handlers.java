@@ -177,6 +177,11 @@ public final class Handlers {
         parts.accept(Drains.settle(parts.view(), agentId, now));
     }
 
+    /** Likewise: a drain may no longer need to wait for tasks to move. */
+    public void settleMoves(Parts parts, AgentId agentId, Instant now) {
+        parts.accept(DrainMoves.settle(parts.view(), agentId, now));
+    }
+
     /** Likewise: who is to be asked to leave these agents may have changed. */
     public void settleInverseOffers(Parts parts, List<AgentId> agents, Instant now) {
         if (!agents.isEmpty()) {

@@ -50,7 +50,8 @@ final class InverseOfferRound {
 
     private void look(AgentId id) {
         var agent = view.agent(id);
-        var window = agent.flatMap(known -> view.decided().maintenance().windowOf(known.info()));
+        var window = agent.flatMap(known -> DrainMoves.window(view, id)
+                .or(() -> view.decided().maintenance().windowOf(known.info())));
         var occupants = window.isPresent()
                 ? agent.filter(LiveAgent::connected).map(this::occupants).orElse(Map.of())
                 : Map.<FrameworkId, Incarnation>of();
@@ -74,8 +75,12 @@ final class InverseOfferRound {
     /** The connected frameworks that run something there. */
     private Map<FrameworkId, Incarnation> occupants(LiveAgent agent) {
         var occupants = new LinkedHashMap<FrameworkId, Incarnation>();
+        // Mesos' frameworks expect inverse offers only for maintenance.
+        boolean maintenance =
+                view.decided().maintenance().windowOf(agent.info()).isPresent();
         for (var task : agent.tasks().values()) {
-            if (!task.latest().terminal()) {
+            if (!task.latest().terminal()
+                    && (maintenance || DrainMoves.isPlugin(view, task.key().frameworkId()))) {
                 view.live()
                         .framework(task.key().frameworkId())
                         .flatMap(LiveFramework::incarnation)
@@ -114,6 +119,12 @@ final class InverseOfferRound {
         }
         var id = view.live().inverseOffers().idOf(number++);
         draft.change(new InverseOfferMade(id, framework, agentId, window, incarnation, now));
-        made.computeIfAbsent(framework, key -> new ArrayList<>()).add(new InverseOffer(id, framework, agentId, window));
+        made.computeIfAbsent(framework, key -> new ArrayList<>())
+                .add(new InverseOffer(
+                        id,
+                        framework,
+                        agentId,
+                        window,
+                        DrainMoves.window(view, agentId).map(Unavailability::start)));
     }
 }

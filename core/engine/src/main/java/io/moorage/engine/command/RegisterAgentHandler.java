@@ -94,7 +94,8 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         if (!converted.equals(register.converted())) {
             draft.effect(new SendToAgent(command.session(), new ToAgent.Converted(converted)));
         }
-        var drain = admitted.drain().map(DrainInfo::config);
+        var drain =
+                admitted.drain().filter(known -> known.moveUntil().isEmpty()).map(DrainInfo::config);
         if (drain.isPresent() || register.drain().isPresent()) {
             draft.effect(new SendToAgent(command.session(), new ToAgent.Drain(drain)));
         }

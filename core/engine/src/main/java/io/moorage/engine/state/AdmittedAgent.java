@@ -125,6 +125,11 @@ public record AdmittedAgent(
         return gone() || standing == Standing.DOWN;
     }
 
+    /** Returns the deadline of a drain that is waiting for tasks to move. */
+    public Optional<Instant> moveUntil() {
+        return drain.flatMap(DrainInfo::moveUntil);
+    }
+
     public boolean draining() {
         return drain.filter(info -> info.state() == DrainInfo.State.DRAINING).isPresent();
     }

@@ -69,8 +69,8 @@ public final class DecidedAppliers {
                 agent(
                         decided,
                         started.agentId(),
-                        agent -> agent.draining(
-                                new DrainInfo(DrainInfo.State.DRAINING, started.config(), started.at())));
+                        agent -> agent.draining(new DrainInfo(
+                                DrainInfo.State.DRAINING, started.config(), started.at(), started.moveUntil())));
             case AgentDrained drained -> agent(decided, drained.agentId(), AdmittedAgent::drained);
             case AgentMarkedGone marked ->
                 agent(decided, marked.agentId(), agent -> agent.gone(marked.at()))

@@ -3,8 +3,10 @@ package io.moorage.engine.turn;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.change.Change;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.DurableChange.MachinesBroughtUp;
 import io.moorage.engine.change.DurableChange.MaintenanceScheduled;
+import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.LiveChange.AgentConnected;
 import io.moorage.engine.change.LiveChange.AgentDisconnected;
 import io.moorage.engine.change.LiveChange.AgentRemoved;
@@ -18,6 +20,7 @@ import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Deadline;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.LiveAgent;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,10 +28,24 @@ import java.util.Set;
 
 /**
  * Agents of which a turn may have changed who is to be asked to leave. Follows from changes, so that no turn looks at all agents,
- * and none at any while no maintenance is planned.
+ * and none at any while no maintenance or drain is planned.
  */
 final class AgentsToVacate {
     private final Set<AgentId> touched = new LinkedHashSet<>();
+    /** The agents whose drain waits for tasks to move. */
+    private final Set<AgentId> moving = new LinkedHashSet<>();
+
+    AgentsToVacate(Decided decided) {
+        decided.agents().values().stream()
+                .filter(agent -> agent.moveUntil().isPresent())
+                .forEach(agent -> moving.add(agent.id()));
+    }
+
+    List<AgentId> touchedMoves() {
+        return moving.isEmpty()
+                ? List.of()
+                : touched.stream().filter(moving::contains).toList();
+    }
 
     /** Somebody answered, and it is time to ask again. */
     void follow(Command command) {
@@ -42,7 +59,13 @@ final class AgentsToVacate {
     }
 
     void follow(Change change, ClusterState after) {
-        if (after.decided().maintenance().schedule().windows().isEmpty()
+        if (change instanceof DurableChange.AgentDrainStarted drain) {
+            touched.add(drain.agentId());
+            moving.remove(drain.agentId());
+            drain.moveUntil().ifPresent(at -> moving.add(drain.agentId()));
+        }
+        if (moving.isEmpty()
+                && after.decided().maintenance().schedule().windows().isEmpty()
                 && after.live().inverseOffers().isEmpty()) {
             return;
         }
@@ -59,6 +82,9 @@ final class AgentsToVacate {
             case FrameworkDropped c -> of(c.frameworkId(), after);
             case FrameworkRemoved c -> of(c.frameworkId(), after);
             case RolesRevived c -> of(c.frameworkId(), after);
+            case LiveChange.InverseOfferAnswered c when moving.contains(c.agentId()) -> touched.add(c.agentId());
+            case DurableChange.RestoreConfirmed c -> touched.addAll(moving);
+            case DurableChange.AgentMarkedGone c -> moving.remove(c.agentId());
             default -> {}
         }
     }

@@ -71,6 +71,8 @@ import io.moorage.engine.change.LiveChange.TaskForgotten;
 import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.engine.command.Deadline;
+import io.moorage.engine.command.DrainMoves;
+import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
 import java.time.Instant;
 import java.util.Comparator;
@@ -105,11 +107,23 @@ final class Deadlines {
         this.config = config;
         unreachable = new UnreachableAgents(config.unreachableAgentAge(), decided);
         operations = new OperationReminders(decided);
+        decided.agents()
+                .values()
+                .forEach(agent ->
+                        agent.moveUntil().ifPresent(at -> add(at, new Deadline.InverseOfferAgain(agent.id()))));
         decided.frameworks()
                 .values()
                 .forEach(framework -> framework
                         .failoverDeadline()
                         .ifPresent(at -> add(at, new Deadline.FrameworkReturn(framework.id()))));
+    }
+
+    /** Limits the time that a drain waits for a response to an inverse offer. */
+    void followMoves(Change change, Decided after) {
+        if (change instanceof InverseOfferMade made
+                && after.agent(made.agentId()).flatMap(AdmittedAgent::moveUntil).isPresent()) {
+            add(made.madeAt().plus(DrainMoves.RESPONSE_TIMEOUT), new Deadline.InverseOfferAgain(made.agentId()));
+        }
     }
 
     void follow(Change change) {
@@ -128,7 +142,8 @@ final class Deadlines {
             case AgentReadmitted back -> unreachable.remove(back.agentId());
             case AgentMarkedUnreachable marked -> unreachable.add(marked.agentId(), marked.at());
             case AgentDeactivated c -> {}
-            case AgentDrainStarted c -> {}
+            case AgentDrainStarted c ->
+                c.moveUntil().ifPresent(at -> add(at, new Deadline.InverseOfferAgain(c.agentId())));
             case AgentDrained c -> {}
             case AgentMarkedGone gone -> unreachable.remove(gone.agentId());
             case AgentReactivated c -> {}

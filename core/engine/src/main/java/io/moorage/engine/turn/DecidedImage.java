@@ -95,7 +95,8 @@ public final class DecidedImage implements CommittedImage {
             }
             agent.deactivatedAt().ifPresent(at -> changes.add(new DurableChange.AgentDeactivated(agent.id(), at)));
             agent.drain().ifPresent(drain -> {
-                changes.add(new DurableChange.AgentDrainStarted(agent.id(), drain.config(), drain.since()));
+                changes.add(new DurableChange.AgentDrainStarted(
+                        agent.id(), drain.config(), drain.since(), drain.moveUntil()));
                 if (!agent.draining()) {
                     changes.add(new DurableChange.AgentDrained(agent.id()));
                 }

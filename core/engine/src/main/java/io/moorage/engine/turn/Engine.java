@@ -46,7 +46,7 @@ final class Engine {
     private final OutsidePlans outside;
     private final StarvedRoles starved;
     private final EmptiedAgents emptied = new EmptiedAgents();
-    private final AgentsToVacate vacate = new AgentsToVacate();
+    private final AgentsToVacate vacate;
     private ClusterState state;
     private long turns;
 
@@ -64,6 +64,7 @@ final class Engine {
                 new PreemptHandler(starved),
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)));
         deadlines = new Deadlines(config, decided);
+        vacate = new AgentsToVacate(decided);
         state = ClusterAppliers.begin(decided);
     }
 
@@ -116,8 +117,9 @@ final class Engine {
         };
         var parts = new GatedParts(applied, capabilities);
         handlers.handle(parts, command, now);
-        emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
         vacate.follow(command);
+        vacate.touchedMoves().forEach(agentId -> handlers.settleMoves(parts, agentId, now));
+        emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
         handlers.settleInverseOffers(parts, vacate.take(), now);
         notes.note(state, command, changes, effects, now);
         starved.follow(state.decided(), now);
@@ -128,6 +130,7 @@ final class Engine {
         var before = state;
         state = ClusterAppliers.apply(before, change);
         deadlines.follow(change);
+        deadlines.followMoves(change, state.decided());
         allocation.follow(before, change, state);
         emptied.follow(change, state);
         vacate.follow(change, state);

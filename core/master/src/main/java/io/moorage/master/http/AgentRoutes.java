@@ -41,6 +41,7 @@ final class AgentRoutes {
     private static final String RESOURCES = "resources";
     private static final String VOLUMES = "volumes";
     private static final String VOLUME = "volume";
+    private static final Duration DRAIN_DEADLINE = Duration.ofMinutes(5);
 
     private final Vertx vertx;
     private final Visible visible;
@@ -79,24 +80,30 @@ final class AgentRoutes {
     }
 
     private void drain(RoutingContext context) {
-        JsonBody.read(vertx, context, Set.of(DrainJson.MAX_GRACE_PERIOD, DrainJson.MARK_GONE), body -> {
-            if (!(body.getValue(DrainJson.MARK_GONE, false) instanceof Boolean markGone)) {
-                throw new IllegalArgumentException("'%s' must be true or false.".formatted(DrainJson.MARK_GONE));
-            }
-            var config = new DrainConfig(grace(body), markGone);
-            tickets.submit(context, ticket -> new Command.DrainAgent(ticket, id(context), config));
-        });
+        JsonBody.read(
+                vertx, context, Set.of(DrainJson.MAX_GRACE_PERIOD, DrainJson.MARK_GONE, DrainJson.DEADLINE), body -> {
+                    if (!(body.getValue(DrainJson.MARK_GONE, false) instanceof Boolean markGone)) {
+                        throw new IllegalArgumentException(
+                                "'%s' must be true or false.".formatted(DrainJson.MARK_GONE));
+                    }
+                    var config = new DrainConfig(seconds(body, DrainJson.MAX_GRACE_PERIOD), markGone);
+                    var deadline = seconds(body, DrainJson.DEADLINE).orElse(DRAIN_DEADLINE);
+                    if (deadline.isNegative()) {
+                        throw new IllegalArgumentException("'%s' must not be negative.".formatted(DrainJson.DEADLINE));
+                    }
+                    tickets.submit(context, ticket -> new Command.DrainAgent(ticket, id(context), config, deadline));
+                });
     }
 
-    private static Optional<Duration> grace(JsonObject body) {
-        var given = body.getValue(DrainJson.MAX_GRACE_PERIOD);
+    private static Optional<Duration> seconds(JsonObject body, String field) {
+        var given = body.getValue(field);
         if (given == null) {
             return Optional.empty();
         }
         if (given instanceof Number seconds && Math.abs(seconds.doubleValue()) <= Integer.MAX_VALUE) {
             return Optional.of(Duration.ofMillis(Math.round(seconds.doubleValue() * 1000)));
         }
-        throw new IllegalArgumentException("'%s' must be a number of seconds.".formatted(DrainJson.MAX_GRACE_PERIOD));
+        throw new IllegalArgumentException("'%s' must be a number of seconds.".formatted(field));
     }
 
     private void convert(

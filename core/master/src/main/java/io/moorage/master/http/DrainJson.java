@@ -11,6 +11,7 @@ import java.util.Optional;
 final class DrainJson {
     static final String MARK_GONE = "markGone";
     static final String MAX_GRACE_PERIOD = "maxGracePeriodSeconds";
+    static final String DEADLINE = "deadlineSeconds";
 
     private DrainJson() {}
 
@@ -20,6 +21,7 @@ final class DrainJson {
                 .put("since", drain.since().toString())
                 .put(MARK_GONE, drain.config().markGone());
         drain.config().maxGracePeriod().ifPresent(grace -> json.put(MAX_GRACE_PERIOD, grace.toMillis() / 1000.0));
+        drain.moveUntil().ifPresent(at -> json.put("movingUntil", at.toString()));
         agent.filter(known -> drain.state() == DrainInfo.State.DRAINING)
                 .flatMap(DrainJson::waitsFor)
                 .ifPresent(sentence -> json.put("waitsFor", sentence));
