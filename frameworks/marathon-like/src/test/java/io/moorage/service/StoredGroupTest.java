@@ -153,4 +153,22 @@ class StoredGroupTest extends DeploymentScenario {
         send("PUT", "/v2/groups/shop/front", "{'dependencies':[]}", 403);
         send("DELETE", "/v2/groups/shop", "", 404);
     }
+
+    @Test
+    void shouldNotStartADependentThatIsChangedWhileItWaits() {
+        deploy(shop(1, ",'cpus':1000"));
+        deploy(shop(2, ",'cpus':1000"));
+        assertThat(host.live()).isEmpty();
+    }
+
+    @Test
+    void shouldUndoTheWaitingStepsWhenADependencyIsRolledBack() {
+        deploy(shop(1, ""));
+        var before = host.live();
+        deploy(shop(2, ",'cpus':1000"));
+        send("POST", "/v2/rollback/shop/db", "", 200);
+        host.settle(5);
+        assertThat(host.live()).isEqualTo(before);
+        assertThat(host.get("/v2/deployments")).isEmpty();
+    }
 }

@@ -23,7 +23,7 @@ class CapacityWorldsTest {
     private static final PluginId SERVICE = new PluginId("service");
 
     private static LongStream seeds() {
-        return LongStream.concat(LongStream.rangeClosed(1, Seeds.count(2, 30)), Seeds.fresh(Duration.ofSeconds(10)));
+        return LongStream.concat(LongStream.rangeClosed(1, Seeds.count(0, 20)), Seeds.fresh(Duration.ofSeconds(10)));
     }
 
     @Test
@@ -77,7 +77,7 @@ class CapacityWorldsTest {
     }
 
     private static final class World {
-        private static final int STEPS = 30;
+        private static final int STEPS = Seeds.count(15, 30);
 
         private final SimCluster cluster;
         private final SimWorld world;

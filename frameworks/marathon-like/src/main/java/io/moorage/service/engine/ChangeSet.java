@@ -127,8 +127,14 @@ final class ChangeSet {
                     || app.filter(known -> known.rollout().progressDeadlineSeconds() > 0)
                             .isPresent();
             if (guarded && app.isPresent() && step.stage() >= replaced.stage()) {
+                boolean unstarted = step.action() == Action.StartApplication && step.stage() > replaced.stage();
                 all.merge(
-                        step.appId(), step, (own, earlier) -> own.action() == Action.ScaleApplication ? earlier : own);
+                        step.appId(),
+                        step,
+                        (own, earlier) -> own.action() == Action.ScaleApplication
+                                        || (unstarted && own.action() == Action.RestartApplication)
+                                ? earlier
+                                : own);
             }
         }
     }

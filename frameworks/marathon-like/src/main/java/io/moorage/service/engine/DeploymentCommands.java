@@ -87,10 +87,20 @@ public final class DeploymentCommands {
 
     /** Restores the configuration of an earlier version, overriding any open deployment. The instance count stays. */
     public Result<Change> rollBack(Turn turn, App app, App target) {
-        return new JointChange(state, turn)
-                .asRollback()
-                .want(target.definition().withInstances(app.definition().instances()))
-                .apply(true);
+        var changes = new JointChange(state, turn).asRollback();
+        changes.want(target.definition().withInstances(app.definition().instances()));
+        for (var open : state.deploymentsOf(app.id())) {
+            // Later steps were waiting for the version that is being undone.
+            int stage = Math.max(open.stage(), open.step(app.id()).stage());
+            for (var step : open.steps()) {
+                if (step.stage() > stage && step.action() == Action.StartApplication) {
+                    changes.remove(step.appId());
+                } else if (step.stage() > stage) {
+                    history.before(step).map(App::definition).ifPresent(changes::want);
+                }
+            }
+        }
+        return changes.apply(true);
     }
 
     private Result<Deployment> store(Deployment deployment) {

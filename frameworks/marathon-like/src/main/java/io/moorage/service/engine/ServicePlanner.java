@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 /** The end of every turn: what changed is planned again, victims are killed, offers are wanted or not, one timer is set. */
 final class ServicePlanner implements EventDispatcher.Planner {
     static final Duration STAGING_MAX = Duration.ofMinutes(5);
+    /** The versions that one turn records as healthy. After an upgrade of the plugin, all are due at once. */
+    private static final int HEALTH_RECORDS_MAX = 100;
 
     private final ServiceState state;
     private final Reconciliation<Instance> reconciliation;
@@ -44,6 +46,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private Optional<Instant> recoveredAt = Optional.empty();
     /** When the app that is being planned must be planned again. */
     private Instant reviewAt = Instant.MAX;
+
+    private int healthRecords;
 
     ServicePlanner(
             ServiceState state,
@@ -113,6 +117,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
 
     void settle(Turn turn) {
         shutdowns.beginTurn();
+        healthRecords = 0;
         reconciliation.settle(turn);
         for (var ids = state.takeTouched(); !ids.isEmpty(); ids = state.takeTouched()) {
             ids.forEach(id -> plan(turn, id));
@@ -145,8 +150,18 @@ final class ServicePlanner implements EventDispatcher.Planner {
         wait(turn, id, plan.launch(), notBefore.orElse(now));
         evacuate(turn, id, notBefore);
         wakeAt(plan.reviewAt());
-        app.ifPresent(known -> wakeAt(history.observe(known, now)));
+        app.ifPresent(known -> recordHealth(known, now));
         reviews.set(id, Optional.of(reviewAt).filter(Instant.MAX::isAfter));
+    }
+
+    private void recordHealth(App app, Instant now) {
+        var due = history.healthyAt(app);
+        if (due.isAfter(now) || healthRecords == HEALTH_RECORDS_MAX) {
+            wakeAt(due);
+        } else {
+            healthRecords++;
+            history.markHealthy(app);
+        }
     }
 
     private AppPlanner planner(App app, Instant now) {

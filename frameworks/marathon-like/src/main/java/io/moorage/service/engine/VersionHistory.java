@@ -16,20 +16,21 @@ record VersionHistory(ServiceState state) {
     /** How long all instances must work, at least, for their version to count as healthy. */
     static final int HEALTHY_AFTER_SECONDS = 10;
 
-    /** Records the version as healthy if that is due. Returns when to call again, or {@link Instant#MAX}. */
-    Instant observe(App app, Instant now) {
-        return observe(app, Math.max(HEALTHY_AFTER_SECONDS, app.rollout().minHealthySeconds()), now);
+    /** Returns when the version is to be marked healthy, or {@link Instant#MAX} if it is marked or does not qualify. */
+    Instant healthyAt(App app) {
+        return healthyAfter(app, Math.max(HEALTHY_AFTER_SECONDS, app.rollout().minHealthySeconds()));
     }
 
     /** A version that is replaced sooner is healthy if all of its instances are available and none has exited. */
     void beforeChange(App app, Instant now) {
         if (state.history(app.id()).exits().stream()
-                .allMatch(exit -> exit.version().isBefore(app.configVersion()))) {
-            observe(app, app.rollout().minHealthySeconds(), now);
+                        .allMatch(exit -> exit.version().isBefore(app.configVersion()))
+                && !healthyAfter(app, app.rollout().minHealthySeconds()).isAfter(now)) {
+            markHealthy(app);
         }
     }
 
-    private Instant observe(App app, int seconds, Instant now) {
+    private Instant healthyAfter(App app, int seconds) {
         var history = state.history(app.id());
         if (history.lastHealthy().equals(Optional.of(app.version()))
                 || app.definition().instances() == 0
@@ -44,13 +45,12 @@ record VersionHistory(ServiceState state) {
         if (working.size() < app.definition().instances()) {
             return Instant.MAX;
         }
-        var due = Collections.max(
+        return Collections.max(
                 working.stream().map(instance -> instance.stableAt(seconds)).toList());
-        if (due.isAfter(now)) {
-            return due;
-        }
-        state.put(app.id(), history.with(new AppHistory.Outcome(app.version(), Optional.empty())));
-        return Instant.MAX;
+    }
+
+    void markHealthy(App app) {
+        state.put(app.id(), state.history(app.id()).with(new AppHistory.Outcome(app.version(), Optional.empty())));
     }
 
     Optional<App> lastHealthy(AppId id) {
