@@ -3,6 +3,7 @@ package io.moorage.workload;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskId;
+import java.util.List;
 
 /** A scheduler's record of a task that was launched and has not terminated. */
 @Experimental(since = "0.1")
@@ -11,4 +12,9 @@ public interface LaunchedTask {
 
     /** Returns the agent on which the task was launched. A task never changes agents. */
     AgentId agentId();
+
+    /** Returns all tasks that the record stands for, such as a task group, starting with {@link #taskId}. They never change. */
+    default List<TaskId> taskIds() {
+        return List.of(taskId());
+    }
 }

@@ -75,7 +75,7 @@ public final class Turn {
     }
 
     public void kill(LaunchedTask task) {
-        kill(task.taskId(), Optional.of(task.agentId()));
+        task.taskIds().forEach(id -> kill(id, Optional.of(task.agentId())));
     }
 
     public void kill(TaskId taskId, Optional<AgentId> agentId) {
@@ -89,7 +89,8 @@ public final class Turn {
     public void reconcile(Collection<? extends LaunchedTask> tasks) {
         if (!tasks.isEmpty()) {
             var references = new ArrayList<TaskReference>(tasks.size());
-            tasks.forEach(task -> references.add(new TaskReference(task.taskId(), Optional.of(task.agentId()))));
+            tasks.forEach(task ->
+                    task.taskIds().forEach(id -> references.add(new TaskReference(id, Optional.of(task.agentId())))));
             call(new Reconcile(references));
         }
     }

@@ -2,23 +2,28 @@ package io.moorage.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
+import io.moorage.service.events.EventBus;
 import io.moorage.service.http.Api;
+import io.moorage.service.http.PodKind;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.Admission;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
 final class ServiceScheduler extends TurnScheduler {
@@ -26,10 +31,17 @@ final class ServiceScheduler extends TurnScheduler {
 
     private final ServiceEngine engine;
     private final ServiceKind api;
+    private final PodKind pods;
+    private final EventBus events;
 
     ServiceScheduler(Start start, FrameworkInfo framework) {
-        engine = new ServiceEngine(StateLoader.load(start.state()), framework);
-        api = new ServiceKind(engine, new Api(engine, start.config()));
+        var stored = new TreeMap<>(start.state());
+        stored.remove(EventBus.STATE_KEY);
+        engine = new ServiceEngine(StateLoader.load(stored), framework);
+        var routes = new Api(engine, start.config());
+        api = new ServiceKind(engine, routes);
+        pods = new PodKind(engine, routes);
+        events = new EventBus(engine, start);
         engine.state()
                 .quarantine()
                 .forEach((key, why) -> LOG.log(
@@ -41,12 +53,24 @@ final class ServiceScheduler extends TurnScheduler {
 
     @Override
     protected void on(Turn turn, SchedulerEvent event) {
-        engine.on(turn, event);
+        if (!events.take(turn, event)) {
+            engine.on(turn, event);
+        }
+    }
+
+    @Override
+    protected boolean takeRequest(Turn turn, SchedulerEvent.Requested requested) {
+        return events.take(turn, requested);
+    }
+
+    @Override
+    protected void onIoEvent(Turn turn, IoEvent event) {
+        events.take(turn, event);
     }
 
     @Override
     protected Response answer(Turn turn, Request request) {
-        return api.handle(turn, request);
+        return (KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api).handle(turn, request);
     }
 
     @Override
@@ -63,8 +87,8 @@ final class ServiceScheduler extends TurnScheduler {
         return Admission.violations(
                 turn.caller(),
                 engine.state().apps().stream()
-                        .map(each ->
-                                Map.entry(each.id().value(), each.definition().spec())));
+                        .flatMap(app -> app.definition().tasks().stream()
+                                .map(task -> Map.entry(app.id().value(), task.launchSpec()))));
     }
 
     @Override
@@ -75,5 +99,6 @@ final class ServiceScheduler extends TurnScheduler {
     @Override
     protected void settle(Turn turn) {
         engine.settle(turn);
+        events.flush(turn);
     }
 }

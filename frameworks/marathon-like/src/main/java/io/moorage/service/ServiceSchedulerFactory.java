@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.service.http.Api;
+import io.moorage.service.http.PodKind;
 import io.moorage.workload.TurnScheduler;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
         return TurnScheduler.describe("marathon", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
-                .withKinds("service")
+                .withKinds("service", PodKind.NAME)
                 .withTenancy();
     }
 

@@ -32,6 +32,9 @@ public record Request(
         Requester caller) {
     public static final int BODY_BYTES_MAX = 8 * 1024 * 1024;
 
+    /** The header in which the master passes the IP address of its peer, which may be a proxy or a standby master. */
+    public static final String CLIENT_ADDRESS_HEADER = "x-moor-client-address";
+
     public Request {
         query = Collections.unmodifiableMap(new LinkedHashMap<>(query));
         headers = Map.copyOf(headers);

@@ -104,6 +104,8 @@ final class PluginRoutes {
         var headers = new HashMap<String, String>();
         context.request().headers().forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
         headers.keySet().removeAll(NOT_FOR_PLUGINS);
+        headers.put(
+                Request.CLIENT_ADDRESS_HEADER, context.request().remoteAddress().hostAddress());
         Caller.of(context).principal().ifPresent(principal -> headers.put(PRINCIPAL, principal));
         return headers;
     }

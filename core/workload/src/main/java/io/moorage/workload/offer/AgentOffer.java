@@ -1,6 +1,7 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
@@ -42,6 +43,7 @@ public final class AgentOffer {
     private final List<OfferId> ids = new ArrayList<>();
     private final List<TaskInfo> launches = new ArrayList<>();
     private final List<Convert> conversions = new ArrayList<>();
+    private final List<SchedulerCall.LaunchGroup> groups = new ArrayList<>();
     private final Offer first;
     private final int attributeChars;
     private final Optional<Unavailability> leaving;
@@ -103,21 +105,30 @@ public final class AgentOffer {
      *     names its exact resources instead
      */
     public void launch(TaskInfo task, RoleClaim claim) {
-        var found = left.special().isEmpty()
-                        || !task.resources().persistentVolumes().isEmpty()
-                ? task.resources()
+        launches.add(task.with(allocate(task.taskId().value(), task.resources(), claim)));
+    }
+
+    /** Like {@link #launch}, for a group whose executor is new and was created with {@link ExecutorInfo#builtIn}. */
+    public void launchGroup(SchedulerCall.LaunchGroup group, RoleClaim claim) {
+        var id = group.executor().executorId();
+        groups.add(new SchedulerCall.LaunchGroup(
+                ExecutorInfo.builtIn(id, allocate(id.value(), group.executor().resources(), claim)),
+                group.tasks().stream()
+                        .map(task -> task.with(allocate(task.taskId().value(), task.resources(), claim)))
+                        .toList()));
+    }
+
+    private Resources allocate(String id, Resources wanted, RoleClaim claim) {
+        var found = left.special().isEmpty() || !wanted.persistentVolumes().isEmpty()
+                ? wanted
                 : claim.usable(left)
-                        .find(task.resources())
+                        .find(wanted)
                         .orElseThrow(() ->
                                 new IllegalArgumentException("Task '%s' needs %s, but agent '%s' has only %s left."
-                                        .formatted(
-                                                task.taskId().value(),
-                                                task.resources(),
-                                                agentId().value(),
-                                                left)));
+                                        .formatted(id, wanted, agentId().value(), left)));
         left = left.minus(found);
         free.clear();
-        launches.add(task.with(found));
+        return found;
     }
 
     /** Applies a reservation or volume operation to the remaining resources, and records it. */
@@ -133,6 +144,7 @@ public final class AgentOffer {
         if (!launches.isEmpty()) {
             operations.add(new SchedulerCall.Launch(launches));
         }
+        operations.addAll(groups);
         return operations;
     }
 

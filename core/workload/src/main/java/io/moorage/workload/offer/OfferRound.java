@@ -7,6 +7,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.workload.Turn;
@@ -142,12 +143,15 @@ public final class OfferRound<K, G, W> {
     }
 
     private void launch(K key, G kind, RoleClaim claim, AgentOffer offer) {
-        var task = placement.launch(key, offer);
-        offer.launch(task, claim);
+        var group = placement.launchGroup(key, offer);
+        var tasks = group.map(SchedulerCall.LaunchGroup::tasks).orElseGet(() -> List.of(placement.launch(key, offer)));
+        group.ifPresentOrElse(given -> offer.launchGroup(given, claim), () -> offer.launch(tasks.getFirst(), claim));
         ledgers.answered(kind, offer, OfferMatcher.Answer.YES, turn.now());
-        launched++;
-        chars += chars(task);
-        recordChars += RECORD_CHARS + offer.attributeChars();
+        for (var task : tasks) {
+            launched++;
+            chars += chars(task);
+            recordChars += RECORD_CHARS + offer.attributeChars();
+        }
     }
 
     private static long chars(TaskInfo task) {
@@ -178,7 +182,7 @@ public final class OfferRound<K, G, W> {
         var declined = new LinkedHashMap<Filters, List<OfferId>>();
         for (var offer : offers) {
             var filters = filters(offer.role());
-            if (offer.launches().isEmpty()) {
+            if (offer.operations().isEmpty()) {
                 declined.computeIfAbsent(filters, same -> new ArrayList<>()).addAll(offer.ids());
             } else {
                 turn.call(new Accept(offer.ids(), offer.operations(), filters));

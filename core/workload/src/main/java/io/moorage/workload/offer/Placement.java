@@ -2,6 +2,8 @@ package io.moorage.workload.offer;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
+import java.util.Optional;
 
 /**
  * The framework callbacks used by an {@link OfferRound}. They run many times per turn and must be fast.
@@ -24,6 +26,11 @@ public interface Placement<K, G, W> {
      * and is launched in this turn.
      */
     TaskInfo launch(K key, AgentOffer offer);
+
+    /** Creates and records a task group in the same way. If this returns empty, {@link #launch} is called instead. */
+    default Optional<SchedulerCall.LaunchGroup> launchGroup(K key, AgentOffer offer) {
+        return Optional.empty();
+    }
 
     /** Returns whether the framework can launch another task. */
     default boolean hasRoom() {

@@ -66,6 +66,8 @@ public final class ContainerReader {
     public static List<ContainerInfo.Volume> volumes(Cursor container) {
         return container.objects("volumes", SpecLimits.VOLUMES_MAX).stream()
                 .filter(entry -> !entry.has("secret"))
+                // The service framework reads external volumes itself.
+                .filter(entry -> entry.dialect() != Dialect.MARATHON || !entry.has("external"))
                 .map(ContainerReader::volume)
                 .toList();
     }

@@ -46,7 +46,8 @@ public record TaskCommand(String line, boolean shell, List<String> arguments) {
                 : Stream.concat(Stream.of(line), arguments.stream()).toList();
     }
 
-    String asShellLine() {
+    /** Returns the command as one line for a shell, with its arguments quoted. */
+    public String asShellLine() {
         return usesShell() ? line : argv().stream().map(TaskCommand::quote).collect(Collectors.joining(" "));
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
@@ -8,6 +9,7 @@ import io.moorage.workload.offer.Sizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The description of a workload's tasks, independent of the API that it was submitted to. {@link SpecReader} reads it,
@@ -74,5 +76,17 @@ public record TaskSpec(
                 new RoleClaim(role, claim.reserved()),
                 constraints,
                 secrets);
+    }
+
+    /** Returns a copy whose container, if it has one, also has the given Docker parameters. */
+    public TaskSpec withParameters(List<ContainerInfo.Parameter> added) {
+        var extended = container.map(old -> new ContainerSpec(
+                old.type(),
+                old.image(),
+                old.forcePullImage(),
+                old.privileged(),
+                Stream.concat(old.parameters().stream(), added.stream()).toList(),
+                old.volumes()));
+        return new TaskSpec(command, env, fetch, user, executor, extended, network, sizes, claim, constraints, secrets);
     }
 }

@@ -51,8 +51,14 @@ public final class EventSubscribers {
     }
 
     public void publish(Turn turn, ServerSentEvent event) {
+        publish(turn, event, subscriber -> true);
+    }
+
+    /** Publishes an event to only some of the subscribers that may see it and have asked for it. */
+    public void publish(Turn turn, ServerSentEvent event, Predicate<RequestId> audience) {
         var receivers = filters.entrySet().stream()
-                .filter(entry -> entry.getValue().test(event))
+                .filter(entry ->
+                        audience.test(entry.getKey()) && entry.getValue().test(event))
                 .map(Map.Entry::getKey)
                 .toList();
         if (!receivers.isEmpty()) {

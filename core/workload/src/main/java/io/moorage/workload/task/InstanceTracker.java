@@ -26,6 +26,7 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
     private final Map<TaskId, I> instances = new LinkedHashMap<>();
     private final Map<G, Map<TaskId, I>> byOwner = new HashMap<>();
     private final Map<AgentId, Map<TaskId, I>> byAgent = new HashMap<>();
+    private final Map<TaskId, TaskId> firstOfGroup = new HashMap<>();
 
     public InstanceTracker(Function<I, G> owner) {
         this.owner = owner;
@@ -33,6 +34,10 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
 
     /** Adds or replaces an instance and returns the previous one. An instance's owner and agent must not change. */
     public Optional<I> put(I instance) {
+        var members = instance.taskIds();
+        for (int i = 1; i < members.size(); i++) {
+            firstOfGroup.put(members.get(i), instance.taskId());
+        }
         byOwner.computeIfAbsent(owner.apply(instance), absent -> new LinkedHashMap<>())
                 .put(instance.taskId(), instance);
         byAgent.computeIfAbsent(instance.agentId(), absent -> new LinkedHashMap<>())
@@ -42,6 +47,7 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
 
     public void remove(I instance) {
         instances.remove(instance.taskId());
+        instance.taskIds().forEach(firstOfGroup::remove);
         remove(byOwner, owner.apply(instance), instance.taskId());
         remove(byAgent, instance.agentId(), instance.taskId());
     }
@@ -55,7 +61,7 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
     }
 
     public Optional<I> find(TaskId taskId) {
-        return Optional.ofNullable(instances.get(taskId));
+        return Optional.ofNullable(instances.get(firstOfGroup.getOrDefault(taskId, taskId)));
     }
 
     public int size() {

@@ -59,14 +59,23 @@ public final class Commands {
 
     /** Returns the definition that {@link #update} would store, or its rejection. Changes nothing. */
     public Result<AppDefinition> preview(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        var read = readUpdate(view(turn), id, body, partial);
+        return preview(turn, readUpdate(view(turn), id, body, partial), force);
+    }
+
+    /** Creates or replaces a definition that has already been read. */
+    public Result<Change> put(Turn turn, AppDefinition definition, boolean force) {
+        return changes(turn).want(definition).apply(force);
+    }
+
+    /** Returns the definition that {@link #put} would store, or its rejection. */
+    public Result<AppDefinition> preview(Turn turn, Result<AppDefinition> read, boolean force) {
         if (!(read instanceof Result.Ok<AppDefinition> ok)) {
             return read;
         }
         var change = changes(turn).want(ok.value());
         return change.validate(force)
                 .<Result<AppDefinition>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(change.definition(id)));
+                .orElseGet(() -> new Result.Ok<>(change.definition(ok.value().id())));
     }
 
     private Result<AppDefinition> readUpdate(TenantView view, AppId id, JsonNode body, boolean partial) {

@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
+import io.moorage.service.model.Refusal;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,6 +16,8 @@ public interface EngineListener {
     default void appTerminated(AppId id) {}
 
     default void groupChanged(GroupPath path, Instant version) {}
+
+    default void groupChangeRejected(GroupPath path, Instant at, Refusal refusal) {}
 
     default void deploymentStarted(Deployment deployment) {}
 

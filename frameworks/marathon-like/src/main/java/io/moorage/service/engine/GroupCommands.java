@@ -67,7 +67,7 @@ public final class GroupCommands {
     }
 
     public Result<Change> update(Turn turn, GroupUpdate group, boolean force) {
-        return notify(group.path(), change(turn, group).apply(force));
+        return notify(turn, group.path(), change(turn, group).apply(force));
     }
 
     /** What {@link #update} would do. */
@@ -81,13 +81,15 @@ public final class GroupCommands {
             return refuse(Kind.NOT_FOUND, "Group '%s' does not exist".formatted(group));
         }
         var changes = new JointChange(state, turn);
-        prune(tree, changes, id -> false, path -> false);
-        return notify(group, changes.apply(force));
+        prune(tree, changes, app -> false, path -> false);
+        return notify(turn, group, changes.apply(force));
     }
 
-    private Result<Change> notify(GroupPath path, Result<Change> result) {
+    private Result<Change> notify(Turn turn, GroupPath path, Result<Change> result) {
         if (result instanceof Result.Ok<Change>(var change)) {
             state.listeners().forEach(listener -> listener.groupChanged(path, change.version()));
+        } else if (result instanceof Result.Refused<Change>(var refusal)) {
+            state.listeners().forEach(listener -> listener.groupChangeRejected(path, turn.now(), refusal));
         }
         return result;
     }
@@ -107,8 +109,8 @@ public final class GroupCommands {
                                                     Timestamps.print(
                                                             group.version().get())))));
         } else if (group.scaleBy().isPresent()) {
-            tree.apps()
-                    .values()
+            tree.apps().values().stream()
+                    .filter(app -> !app.definition().isPod())
                     .forEach(app -> changes.want(
                             scaled(app.definition(), group.scaleBy().get())));
         } else {
@@ -123,7 +125,7 @@ public final class GroupCommands {
         prune(
                 tree,
                 changes.asRollback(),
-                id -> earlier.apps().containsKey(id.value()),
+                app -> earlier.apps().containsKey(app.id().value()),
                 path -> earlier.groups().containsKey(path.prefix()));
         earlier.groups()
                 .values()
@@ -132,8 +134,12 @@ public final class GroupCommands {
     }
 
     private static void prune(
-            GroupTree tree, JointChange changes, Predicate<AppId> keepsApp, Predicate<GroupPath> keepsGroup) {
-        tree.apps().values().stream().map(App::id).filter(keepsApp.negate()).forEach(changes::remove);
+            GroupTree tree, JointChange changes, Predicate<AppDefinition> keepsApp, Predicate<GroupPath> keepsGroup) {
+        tree.apps().values().stream()
+                .map(App::definition)
+                .filter(keepsApp.negate())
+                .map(AppDefinition::id)
+                .forEach(changes::remove);
         tree.groups().values().stream()
                 .map(Group::path)
                 .filter(keepsGroup.negate())

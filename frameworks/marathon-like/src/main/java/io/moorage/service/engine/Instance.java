@@ -2,6 +2,8 @@ package io.moorage.service.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.offer.AgentOffer;
@@ -33,6 +35,7 @@ public record Instance(
         Condition condition,
         Optional<Boolean> healthy,
         Optional<Instant> unreachableSince,
+        InstanceDetails details,
         Serving serving)
         implements LaunchedTask {
 
@@ -63,6 +66,37 @@ public record Instance(
     @Override
     public AgentId agentId() {
         return place.agentId();
+    }
+
+    /** Returns Marathon's instance ID. */
+    public String id() {
+        return AppId.instanceOf(taskId.value());
+    }
+
+    public boolean isPod() {
+        return !details.containers().isEmpty();
+    }
+
+    @Override
+    public List<TaskId> taskIds() {
+        return isPod()
+                ? details.containers().stream().map(ContainerState::taskId).toList()
+                : List.of(taskId);
+    }
+
+    /** Returns the state that clients see. */
+    public TaskState state() {
+        return stopping() && !unreachable() ? TaskState.TASK_KILLING : TaskState.valueOf("TASK_" + condition);
+    }
+
+    /** Returns the state of one of its tasks. */
+    public TaskState state(TaskId task) {
+        return details.containers().stream()
+                .filter(container -> container.taskId().equals(task))
+                .map(ContainerState::state)
+                .filter(own -> own.terminal() || !(stopping() || unreachable()))
+                .findFirst()
+                .orElseGet(this::state);
     }
 
     public boolean unreachable() {
@@ -100,7 +134,35 @@ public record Instance(
                 condition,
                 healthy,
                 unreachableSince,
+                details,
                 changed);
+    }
+
+    Instance withDetails(InstanceDetails changed) {
+        return new Instance(
+                taskId,
+                appId,
+                version,
+                configVersion,
+                place,
+                checked,
+                stagedAt,
+                startedAt,
+                condition,
+                healthy,
+                unreachableSince,
+                changed,
+                serving);
+    }
+
+    /** Applies the status of one container. A pod instance runs once all of its live containers do. */
+    Instance withContainer(TaskStatus status) {
+        var changed = details.withStatus(taskIds().indexOf(status.taskId()), status);
+        boolean runs = changed.live().allMatch(container -> container.state() == TaskState.TASK_RUNNING);
+        return status.state().terminal() && status.state() != TaskState.TASK_FINISHED
+                ? withDetails(changed)
+                : withDetails(changed)
+                        .reached(runs ? Condition.RUNNING : Condition.STAGING, status.timestamp(), changed.healthy());
     }
 
     Instance withIp(String ip) {
@@ -117,6 +179,7 @@ public record Instance(
                 condition,
                 healthy,
                 unreachableSince,
+                details,
                 serving);
     }
 
@@ -147,6 +210,7 @@ public record Instance(
                 changed,
                 health,
                 since,
+                details,
                 serving);
     }
 }

@@ -19,10 +19,22 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void reached(Turn turn, Instance instance, TaskStatus status) {
-        var reached = instance.reached(condition(status.state()), status.timestamp(), status.healthy())
-                .withServing(instance.serving().checked(status.check()));
+        if (instance.state(status.taskId()).terminal()) {
+            return;
+        }
+        var reached = instance.isPod()
+                ? instance.withContainer(status)
+                : instance.reached(condition(status.state()), status.timestamp(), status.healthy())
+                        .withServing(instance.serving().checked(status.check()));
         if (reached.works() && !instance.works()) {
             reached = reached.withServing(reached.serving().working(turn.now()));
+        }
+        if (status.check().isPresent()
+                && state.app(instance.appId())
+                        .flatMap(app -> app.definition().options().check())
+                        .isPresent()) {
+            reached = reached.withDetails(
+                    reached.details().withCheck(status.check().get()));
         }
         boolean ownAddress = state.app(instance.appId())
                 .filter(app -> app.definition().networking().mode() == NetworkSpec.Mode.NAMED)
@@ -57,14 +69,38 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void ended(Turn turn, Instance instance, TaskStatus status) {
+        if (instance.state(status.taskId()).terminal()) {
+            return;
+        }
+        if (instance.details().live().count() <= 1) {
+            gone(turn, instance, status);
+        } else if (status.state() == TaskState.TASK_FINISHED) {
+            reached(turn, instance, status);
+        } else {
+            // The instance keeps its place until its other containers have terminated.
+            state.put(instance.withContainer(status)
+                    .withServing(instance.serving().stopped(Optional.empty())));
+            recordExit(turn, instance, status);
+            if (!stopping(instance)) {
+                turn.kill(instance);
+            }
+        }
+    }
+
+    @Override
+    public void gone(Turn turn, Instance instance, TaskStatus status) {
         state.remove(instance);
+        recordExit(turn, instance, status);
+    }
+
+    private void recordExit(Turn turn, Instance instance, TaskStatus status) {
         var app = state.app(instance.appId());
         if (instance.stopping() || app.isEmpty()) {
             return;
         }
         var history = state.history(instance.appId())
                 .with(new Exit(
-                        instance.taskId(),
+                        status.taskId(),
                         instance.version(),
                         instance.agentId(),
                         instance.place().host(),

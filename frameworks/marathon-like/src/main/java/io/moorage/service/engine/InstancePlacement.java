@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
@@ -76,15 +77,32 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     @Override
     public TaskInfo launch(AppId id, AgentOffer offer) {
         var app = app(id);
-        var taskId = InstanceTask.newId(app, turn.entropy());
-        var ports = PortAssignment.choose(
+        var ports = choosePorts(app, offer);
+        return InstanceTask.build(app, stage(app, offer, ports).taskId(), offer, ports);
+    }
+
+    @Override
+    public Optional<SchedulerCall.LaunchGroup> launchGroup(AppId id, AgentOffer offer) {
+        return Optional.of(app(id)).filter(app -> app.definition().isPod()).map(pod -> {
+            var ports = choosePorts(pod, offer);
+            return new PodTasks(pod, stage(pod, offer, ports), ports).build();
+        });
+    }
+
+    private List<Integer> choosePorts(App app, AgentOffer offer) {
+        return PortAssignment.choose(
                 app.definition().networking(),
                 offer.free(app.definition().spec().claim()).ports(),
                 turn.entropy());
+    }
+
+    private Instance stage(App app, AgentOffer offer, List<Integer> ports) {
+        var id = app.id();
         var place = new Instance.Place(
                 offer.agentId(), offer.host(), offer.ip(), PortAssignment.published(ports), offer.attributes());
         work(id).task().place(offer);
-        state.put(new Instance(
+        var taskId = InstanceTask.newId(app, turn.entropy());
+        var instance = new Instance(
                 taskId,
                 id,
                 app.version(),
@@ -96,14 +114,16 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 Instance.Condition.STAGING,
                 Optional.empty(),
                 Optional.empty(),
-                Serving.of(app.definition())));
+                InstanceDetails.staged(app.definition(), AppId.instanceOf(taskId.value()), turn.now()),
+                Serving.of(app.definition()));
+        state.put(instance);
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));
-        return InstanceTask.build(app, taskId, offer, ports);
+        return instance;
     }
 
     private static boolean checked(AppDefinition app) {
-        return !app.healthChecks().isEmpty();
+        return app.tasks().stream().anyMatch(task -> !task.healthChecks().isEmpty());
     }
 
     private App app(AppId id) {

@@ -1,10 +1,14 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.CheckInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DiscoveryInfo;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.TerminalSize;
+import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.service.model.HealthCheckDefinition.Protocol;
 import io.moorage.service.model.Networking;
@@ -17,6 +21,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** The parts of a task that only services have: its ID, name, ports, health check and discovery information. */
 final class InstanceTask {
@@ -25,37 +31,59 @@ final class InstanceTask {
     private InstanceTask() {}
 
     static TaskId newId(App app, Entropy entropy) {
-        return new TaskId("%s.instance-%s._app.1".formatted(app.id().taskPrefix(), entropy.uuid()));
+        var name = app.definition()
+                .pod()
+                .map(pod -> pod.containers().getFirst().name())
+                .orElse("_app");
+        return taskId(app.id().taskPrefix() + ".instance-" + entropy.uuid(), name);
+    }
+
+    static TaskId taskId(String instanceId, String container) {
+        return new TaskId(instanceId + "." + container + ".1");
     }
 
     static TaskInfo build(App app, TaskId taskId, AgentOffer offer, List<Integer> hostPorts) {
         var definition = app.definition();
         var ports = definition.networking().reachable(hostPorts);
-        var task = new TaskBuilder(definition.spec(), TaskEnvironment.of(app, taskId.value(), offer.host(), ports))
+        var task = new TaskBuilder(
+                        definition.launchSpec(), TaskEnvironment.of(app, taskId.value(), offer.host(), ports))
                 .ports(
                         PortAssignment.ranges(PortAssignment.published(hostPorts)),
-                        mappings(definition.networking(), hostPorts));
-        return task.build(taskId, name(app), offer.agentId()).toBuilder()
+                        mappings(definition.networking(), hostPorts, index -> true));
+        return configure(task.build(taskId, name(app), offer.agentId()), definition, ports, task)
+                .discovery(discovery(app, ports, index -> true))
+                .build();
+    }
+
+    /** Adds the settings that apps and the containers of pods have in common. */
+    static TaskInfoBuilder configure(TaskInfo built, AppDefinition definition, List<Integer> ports, TaskBuilder task) {
+        var process = definition.options().process();
+        return built.toBuilder()
+                .limits(process.limits())
+                .terminal(process.tty() ? Optional.of(new TerminalSize(0, 0)) : Optional.empty())
+                .check(definition
+                        .options()
+                        .check()
+                        .map(check -> healthCheck(check, ports, task))
+                        .map(check -> new CheckInfo(check.probe(), check.delay(), check.interval(), check.timeout()))
+                        .or(() -> definition
+                                .lifecycle()
+                                .rollout()
+                                .readiness()
+                                .map(check -> check.toCheck(definition.networking(), ports))))
                 .healthChecks(definition.healthChecks().stream()
                         .map(check -> healthCheck(check, ports, task))
                         .toList())
                 .killGracePeriod(definition.lifecycle().killGracePeriodSeconds().map(Duration::ofSeconds))
-                .check(definition
-                        .lifecycle()
-                        .rollout()
-                        .readiness()
-                        .map(check -> check.toCheck(definition.networking(), ports)))
-                .labels(definition.labels())
-                .discovery(discovery(app, ports))
-                .build();
+                .labels(definition.labels());
     }
 
-    private static List<ContainerInfo.PortMapping> mappings(Networking networking, List<Integer> hostPorts) {
+    static List<ContainerInfo.PortMapping> mappings(Networking networking, List<Integer> hostPorts, IntPredicate own) {
         var mappings = new ArrayList<ContainerInfo.PortMapping>();
         for (int i = 0; i < hostPorts.size(); i++) {
             var port = networking.ports().get(i);
             int hostPort = hostPorts.get(i);
-            if (hostPort != Networking.UNPUBLISHED) {
+            if (hostPort != Networking.UNPUBLISHED && own.test(i)) {
                 for (var protocol : port.protocol().split(",", -1)) {
                     mappings.add(new ContainerInfo.PortMapping(hostPort, port.inside(hostPort), protocol));
                 }
@@ -65,13 +93,13 @@ final class InstanceTask {
     }
 
     /** Named ports are looked up by their names; others are found by the task's resources. */
-    private static Optional<DiscoveryInfo> discovery(App app, List<Integer> hostPorts) {
+    static Optional<DiscoveryInfo> discovery(App app, List<Integer> hostPorts, IntPredicate own) {
         var ports = app.definition().networking().ports();
         if (ports.stream().allMatch(port -> port.name().isEmpty())) {
             return Optional.empty();
         }
         var found = new ArrayList<DiscoveryInfo.Port>();
-        for (int i = 0; i < hostPorts.size(); i++) {
+        for (int i : IntStream.range(0, hostPorts.size()).filter(own).toArray()) {
             var port = ports.get(i);
             for (var protocol : port.protocol().split(",", -1)) {
                 found.add(new DiscoveryInfo.Port(

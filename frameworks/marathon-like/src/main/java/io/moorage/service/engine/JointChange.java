@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Changes of any number of apps, made together under one deployment or not at all. Each is judged when it is added, beside those
@@ -128,6 +129,13 @@ final class JointChange {
         var current = view.app(submitted.id());
         var given = admit(enforceRole(submitted, current), current.map(App::definition));
         judge(given, current).ifPresent(this::refuse);
+        current.map(App::definition)
+                .filter(old -> old.isPod() != given.isPod())
+                .map(Refusal::taken)
+                .ifPresent(this::refuse);
+        var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())
+                .flatMap(id -> changes.app(id).stream());
+        DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
         if (refusal.isPresent()) {
             return this;
         }
@@ -188,7 +196,9 @@ final class JointChange {
                         Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
         admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
-        return given.withSpec(admission.spec());
+        var admitted = given.withSpec(admission.spec());
+        DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
+        return admitted;
     }
 
     private boolean undoesRestart(App current) {
@@ -229,15 +239,11 @@ final class JointChange {
         changes.add(new Step(
                 id,
                 Action.StopApplication,
-                app.map(App::definition).filter(JointChange::isPod).isPresent(),
+                app.map(App::definition).filter(AppDefinition::isPod).isPresent(),
                 0,
                 app.map(App::version),
                 false));
         return this;
-    }
-
-    private static boolean isPod(AppDefinition definition) {
-        return AppWriter.write(definition).has("containers");
     }
 
     /** What would be done, or the first reason against it. */
@@ -302,7 +308,7 @@ final class JointChange {
                 && app.lifecycle().rollout().canaries() > 0
                 && state.instances(app.id()).stream().anyMatch(Instance::works);
         changes.add(
-                new Step(app.id(), action, isPod(app), 0, state.app(app.id()).map(App::version), canary), inVersion);
+                new Step(app.id(), action, app.isPod(), 0, state.app(app.id()).map(App::version), canary), inVersion);
     }
 
     private Optional<Refusal> judge(AppDefinition given, Optional<App> current) {

@@ -39,7 +39,7 @@ final class Shutdowns {
     }
 
     void stop(Turn turn, Instance instance) {
-        stops++;
+        stops += instance.taskIds().size();
         if (instance.stopping() || !instance.running()) {
             kill(turn, instance);
             return;

@@ -20,6 +20,7 @@ import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.GroupPath;
+import io.moorage.service.model.PodReader;
 import io.moorage.service.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Backoff;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Writes and reads the stored records: JSON, each with its version in {@code v}. What cannot be read is thrown as it is. */
 final class StateCodec {
@@ -38,7 +40,12 @@ final class StateCodec {
 
     static ObjectNode write(App app) {
         var json = begin(VERSION);
-        json.set("definition", AppWriter.write(app.definition()));
+        var definition = AppWriter.write(app.definition());
+        if (app.definition().isPod()) {
+            // Marathon's syntax for pods has no service ports.
+            app.definition().networking().servicePorts().forEach(definition.putArray("servicePorts")::add);
+        }
+        json.set("definition", definition);
         time(json, "version", app.version());
         time(json, "configVersion", app.configVersion());
         time(json, "lastScalingAt", app.lastScalingAt());
@@ -59,12 +66,24 @@ final class StateCodec {
     }
 
     private static AppDefinition readDefinition(JsonNode json) {
-        return switch (AppReader.read(json, Optional.empty())) {
+        return switch (json.has("containers")
+                ? PodReader.read(json, Optional.empty())
+                : AppReader.read(json, Optional.empty())) {
+            case Result.Ok<AppDefinition>(var pod) when pod.isPod() -> withServicePorts(pod, json.path("servicePorts"));
             case Result.Ok<AppDefinition> ok -> ok.value();
             case Result.Refused<AppDefinition> refused ->
                 throw new IllegalArgumentException(
                         refused.refusal().message() + refused.refusal().details());
         };
+    }
+
+    private static AppDefinition withServicePorts(AppDefinition pod, JsonNode numbers) {
+        var ports = pod.networking().ports();
+        return pod.withNetworking(pod.networking()
+                .withPorts(IntStream.range(0, ports.size())
+                        .mapToObj(
+                                i -> ports.get(i).withServicePort(numbers.get(i).intValue()))
+                        .toList()));
     }
 
     static ObjectNode write(Instance instance) {
@@ -87,6 +106,7 @@ final class StateCodec {
         instance.healthy().ifPresent(healthy -> json.put("healthy", healthy));
         instance.unreachableSince().ifPresent(at -> time(json, "unreachableSince", at));
         instance.serving().write(json);
+        instance.details().write(json);
         return json;
     }
 
@@ -109,6 +129,7 @@ final class StateCodec {
                 Condition.valueOf(text(json, "condition")),
                 json.has("healthy") ? Optional.of(json.get("healthy").booleanValue()) : Optional.empty(),
                 optionalTime(json, "unreachableSince"),
+                InstanceDetails.read(json),
                 Serving.read(json));
     }
 

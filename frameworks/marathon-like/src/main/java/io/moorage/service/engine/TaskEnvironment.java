@@ -1,6 +1,8 @@
 package io.moorage.service.engine;
 
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.Networking;
+import io.moorage.service.model.Timestamps;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -14,29 +16,43 @@ final class TaskEnvironment {
     private TaskEnvironment() {}
 
     static SortedMap<String, String> of(App app, String taskId, String host, List<Integer> hostPorts) {
-        var env = new TreeMap<String, String>();
         var definition = app.definition();
+        var env = common(app, definition, taskId, host);
+        definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
+        putPorts(env, definition, hostPorts);
+        return env;
+    }
+
+    /** Returns the variables that both an app's task and a pod's container get. */
+    static SortedMap<String, String> common(App app, AppDefinition task, String taskId, String host) {
+        var env = new TreeMap<String, String>();
         env.put("HOST", host);
         env.put("MESOS_TASK_ID", taskId);
         env.put("MARATHON_APP_ID", app.id().value());
-        env.put("MARATHON_APP_VERSION", io.moorage.service.model.Timestamps.print(app.version()));
-        definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
-        env.put(
-                "MARATHON_APP_RESOURCE_CPUS",
-                Double.toString(definition.spec().sizes().cpus()));
-        env.put(
-                "MARATHON_APP_RESOURCE_MEM",
-                Double.toString(definition.spec().sizes().mem()));
-        env.put(
-                "MARATHON_APP_RESOURCE_DISK",
-                Double.toString(definition.spec().sizes().disk()));
-        env.put(
-                "MARATHON_APP_RESOURCE_GPUS",
-                Integer.toString(definition.spec().sizes().gpus()));
-        putLabels(env, definition);
-        putPorts(env, definition, hostPorts);
-
+        env.put("MARATHON_APP_VERSION", Timestamps.print(app.version()));
+        var prefix = app.definition().isPod() ? "MARATHON_CONTAINER_RESOURCE_" : "MARATHON_APP_RESOURCE_";
+        var sizes = task.spec().sizes();
+        env.put(prefix + "CPUS", Double.toString(sizes.cpus()));
+        env.put(prefix + "MEM", Double.toString(sizes.mem()));
+        env.put(prefix + "DISK", Double.toString(sizes.disk()));
+        env.put(prefix + "GPUS", Integer.toString(sizes.gpus()));
+        putLabels(env, task);
         return env;
+    }
+
+    static void putEndpoints(SortedMap<String, String> env, Networking networking, List<Integer> hostPorts) {
+        for (int i = 0; i < hostPorts.size(); i++) {
+            var port = networking.ports().get(i);
+            var name = variable(port.name().orElseThrow());
+            int hostPort = hostPorts.get(i);
+            env.put("ENDPOINT_" + name, String.valueOf(port.inside(hostPort)));
+            if (hostPort != Networking.UNPUBLISHED) {
+                env.put("EP_HOST_" + name, String.valueOf(hostPort));
+            }
+            if (port.containerPort() != 0) {
+                env.put("EP_CONTAINER_" + name, String.valueOf(port.containerPort()));
+            }
+        }
     }
 
     private static void putLabels(SortedMap<String, String> env, AppDefinition definition) {

@@ -24,6 +24,15 @@ public final class TenantView {
         return caller.confined() ? state.apps().stream().filter(this::owns).toList() : state.apps();
     }
 
+    /** Returns either the pods or the other apps. */
+    public List<App> apps(boolean pods) {
+        return apps().stream().filter(app -> app.definition().isPod() == pods).toList();
+    }
+
+    public Optional<App> app(AppId id, boolean pod) {
+        return app(id).filter(app -> app.definition().isPod() == pod);
+    }
+
     public Optional<App> app(AppId id) {
         return state.app(id).filter(this::owns);
     }

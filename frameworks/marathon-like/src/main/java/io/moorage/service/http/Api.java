@@ -6,6 +6,7 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
+import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,7 @@ public final class Api {
     public static final List<String> PATH_PREFIXES = List.of("/v2", "/ping");
 
     private final AppRoutes apps;
+    private final PodRoutes pods;
     private final TaskRoutes tasks;
     private final QueueRoutes queue;
     private final GroupRoutes groups;
@@ -25,6 +27,7 @@ public final class Api {
     /** @param config the plugin's own settings, of which {@code /v2/info} shows some */
     public Api(ServiceEngine engine, Map<String, String> config) {
         apps = new AppRoutes(engine);
+        pods = new PodRoutes(engine);
         tasks = new TaskRoutes(engine);
         queue = new QueueRoutes(engine);
         groups = new GroupRoutes(engine);
@@ -46,6 +49,11 @@ public final class Api {
         var rest = segments.subList(2, segments.size());
         return switch (segments.get(1)) {
             case "apps" -> handleApps(turn, call, rest);
+            case "pods" -> pods.handle(turn, call, rest);
+            case "plugins" ->
+                rest.isEmpty() && call.method().equals("GET")
+                        ? Answer.json(200, JsonText.object().set("plugins", JsonText.array()))
+                        : unknown(call);
             case "tasks" -> tasks.handleAll(turn, call, rest);
             case "queue" -> queue.handle(turn, call, rest);
             case "groups" -> groups.handle(turn, call, rest);

@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Apps as Marathon answered them. No field of ours is among them unless it was asked for: clients in use fail on unknown ones.
  */
-final class AppJson {
+public final class AppJson {
     static final String EXPLAIN = "moorage.explain";
 
     private final ServiceEngine engine;
@@ -33,6 +33,9 @@ final class AppJson {
         var instances = engine.state().instances(app.id());
         counts(json, instances);
         deployments(json, app);
+        if (embeds(call, "taskStats")) {
+            TaskStatsJson.write(json.putObject("taskStats"), app, instances, now);
+        }
         boolean failures = embeds(call, "failures");
         if (single || failures || embeds(call, "tasks")) {
             var tasks = json.putArray("tasks");
@@ -71,7 +74,15 @@ final class AppJson {
         return json;
     }
 
+    /** Returns the definition of an app or pod with its version. */
+    public static ObjectNode definition(App app) {
+        return withVersion(app, AppWriter.write(app.definition()));
+    }
+
     static ObjectNode withVersion(App app, ObjectNode json) {
+        if (app.definition().isPod()) {
+            return json.put("version", Timestamps.print(app.version()));
+        }
         var ports = json.putArray("ports");
         app.definition().networking().servicePorts().forEach(ports::add);
         json.put("version", Timestamps.print(app.version()));
@@ -82,24 +93,7 @@ final class AppJson {
     }
 
     private static void counts(ObjectNode json, List<Instance> instances) {
-        json.put("tasksStaged", instances.stream().filter(AppJson::staged).count());
-        json.put("tasksRunning", instances.stream().filter(Instance::running).count());
-        json.put("tasksHealthy", healthy(instances, true));
-        json.put("tasksUnhealthy", healthy(instances, false));
-    }
-
-    private static boolean staged(Instance instance) {
-        return instance.condition() == Instance.Condition.STAGING
-                || instance.condition() == Instance.Condition.STARTING;
-    }
-
-    private static long healthy(List<Instance> instances, boolean wanted) {
-        return instances.stream()
-                .filter(i -> i.running()
-                        && i.checked()
-                        && i.healthy().isPresent()
-                        && i.healthy().get() == wanted)
-                .count();
+        TaskStatsJson.counts(instances, (state, count) -> json.put("tasks" + state, count));
     }
 
     private void deployments(ObjectNode json, App app) {

@@ -48,7 +48,7 @@ final class AppRoutes {
         }
         var body = JsonText.object();
         var list = body.putArray("apps");
-        for (var app : engine.view(turn).apps()) {
+        for (var app : engine.view(turn).apps(false)) {
             if (filter instanceof Result.Ok<AppFilter> ok && ok.value().accepts(app.definition())) {
                 list.add(LazyJson.of(() -> new AppJson(engine, turn.now()).info(app, call, false)));
             }
@@ -81,17 +81,20 @@ final class AppRoutes {
             case "GET" -> get(turn, call, id);
             case "PUT" -> withBody(call, body -> update(turn, call, id, body, call.flag("partialUpdate", true)));
             case "PATCH" ->
-                engine.view(turn).app(id).isPresent()
+                engine.view(turn).app(id, false).isPresent()
                         ? withBody(call, body -> update(turn, call, id, body, true))
                         : MarathonAnswer.refused(Refusal.noApp(id));
-            case "DELETE" -> change(engine.commands().delete(turn, id, call.flag("force", true)));
+            case "DELETE" ->
+                engine.view(turn).app(id, true).isPresent()
+                        ? MarathonAnswer.refused(Refusal.noApp(id))
+                        : change(engine.commands().delete(turn, id, call.flag("force", true)));
             default -> Api.method(call, "GET, PUT, PATCH or DELETE");
         });
     }
 
     private Response get(Turn turn, Call call, AppId id) {
         return engine.view(turn)
-                .app(id)
+                .app(id, false)
                 .map(app -> Answer.json(
                         200, JsonText.object().set("app", new AppJson(engine, turn.now()).info(app, call, true))))
                 .orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id)));
@@ -103,7 +106,8 @@ final class AppRoutes {
 
     Response restart(Turn turn, Call call, List<String> path) {
         return call.method().equals("POST")
-                ? withId(path, id -> change(engine.commands().restart(turn, id, call.flag("force", false))))
+                ? withApp(
+                        turn, path, app -> change(engine.commands().restart(turn, app.id(), call.flag("force", false))))
                 : Api.method(call, "POST");
     }
 
@@ -112,7 +116,7 @@ final class AppRoutes {
         var prefix = "/" + String.join("/", path) + (path.isEmpty() ? "" : "/");
         var body = JsonText.object();
         var list = body.putArray("*");
-        engine.view(turn).apps().stream()
+        engine.view(turn).apps(false).stream()
                 .filter(app -> app.id().value().startsWith(prefix))
                 .forEach(app -> list.add(new AppJson(engine, turn.now()).info(app, call, false)));
         return Answer.json(200, body);
@@ -149,7 +153,10 @@ final class AppRoutes {
     private Response withApp(Turn turn, List<String> path, Function<App, Response> then) {
         return withId(
                 path,
-                id -> engine.view(turn).app(id).map(then).orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
+                id -> engine.view(turn)
+                        .app(id, false)
+                        .map(then)
+                        .orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
     }
 
     static Response withId(List<String> path, Function<AppId, Response> then) {

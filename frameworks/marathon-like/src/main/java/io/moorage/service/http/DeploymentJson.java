@@ -11,7 +11,7 @@ import io.moorage.workload.json.JsonText;
 import java.util.List;
 
 /** Deployments in Marathon's format. */
-final class DeploymentJson {
+public final class DeploymentJson {
     private DeploymentJson() {}
 
     static ObjectNode write(ServiceEngine engine, Deployment deployment) {
@@ -28,7 +28,7 @@ final class DeploymentJson {
                 .put("totalSteps", deployment.stages().size());
     }
 
-    static void steps(ObjectNode json, List<Step> steps) {
+    public static void steps(ObjectNode json, List<Step> steps) {
         var list = json.putArray("steps");
         for (var stage : Deployment.stages(steps)) {
             var actions = list.addObject().putArray("actions");

@@ -95,7 +95,9 @@ final class GroupRoutes {
 
     private static JsonNode apps(AppJson writer, Call call, Collection<App> apps) {
         var json = JsonText.object().arrayNode();
-        apps.forEach(app -> json.add(LazyJson.of(() -> writer.inGroup(app, call))));
+        apps.stream()
+                .filter(app -> !app.definition().isPod())
+                .forEach(app -> json.add(LazyJson.of(() -> writer.inGroup(app, call))));
         return json;
     }
 
@@ -108,7 +110,12 @@ final class GroupRoutes {
             var groups = json.putArray("groups");
             tree.children().forEach(child -> groups.add(write(writer, call, child)));
         }
-        json.putArray("pods");
+        var pods = json.putArray("pods");
+        if (embeds(call, "group.pods")) {
+            tree.ownApps().stream()
+                    .filter(app -> app.definition().isPod())
+                    .forEach(pod -> pods.add(AppJson.definition(pod)));
+        }
         tree.settings().map(Group::dependencies).orElse(List.of()).forEach(json.putArray("dependencies")::add);
         tree.settings().filter(Group::enforceRole).ifPresent(group -> json.put("enforceRole", true));
         tree.version().ifPresent(version -> json.put("version", Timestamps.print(version)));

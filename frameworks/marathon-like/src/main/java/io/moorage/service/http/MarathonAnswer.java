@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** The answers whose shape is Marathon's own. */
 final class MarathonAnswer {
-    private static final String DEPLOYMENT_HEADER = "Marathon-Deployment-Id";
+    static final String DEPLOYMENT_HEADER = "Marathon-Deployment-Id";
 
     private MarathonAnswer() {}
 

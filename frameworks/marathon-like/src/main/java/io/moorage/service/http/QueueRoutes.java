@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
@@ -58,7 +57,7 @@ final class QueueRoutes {
     }
 
     private void writeItem(ObjectNode json, App app, int count, Instant now, boolean unusedOffers) {
-        json.set("app", AppJson.withVersion(app, AppWriter.write(app.definition())));
+        json.set(app.definition().isPod() ? "pod" : "app", AppJson.definition(app));
         json.put("count", count);
         long left = engine.delay(app, now)
                 .map(delay ->

@@ -1,6 +1,5 @@
 package io.moorage.service.http;
 
-import io.moorage.api.TaskState;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.AppHistory;
 import io.moorage.service.engine.Instance;
@@ -20,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Serves apps as the workload kind {@code service}. */
-public final class ServiceKind extends ForwardingKind {
+public sealed class ServiceKind extends ForwardingKind permits PodKind {
     private static final String INSTANCES = "instances";
     private static final int FAILED_AFTER_EXITS = 3;
     private static final Duration EXIT_WINDOW = Duration.ofMinutes(5);
 
-    private final ServiceEngine engine;
+    final ServiceEngine engine;
 
     public ServiceKind(ServiceEngine engine, Api api) {
         super(api::handle);
@@ -34,7 +33,10 @@ public final class ServiceKind extends ForwardingKind {
 
     @Override
     public Collection<String> ids() {
-        return engine.state().apps().stream().map(app -> app.id().value()).toList();
+        return engine.state().apps().stream()
+                .filter(this::serves)
+                .map(app -> app.id().value())
+                .toList();
     }
 
     @Override
@@ -50,8 +52,8 @@ public final class ServiceKind extends ForwardingKind {
                     .waiting(engine.waitingWork(app, turn.now()));
             var instances = engine.state().instances(app.id());
             for (var instance : instances) {
-                workload.task(
-                        INSTANCES, instance.taskId(), instance.agentId(), TaskState.valueOf(TaskJson.state(instance)));
+                instance.taskIds()
+                        .forEach(task -> workload.task(INSTANCES, task, instance.agentId(), instance.state(task)));
                 if (instance.works()) {
                     var place = instance.place();
                     place.ports().forEach(port -> workload.endpoint(place.host(), place.ip() + ":" + port));
@@ -124,15 +126,19 @@ public final class ServiceKind extends ForwardingKind {
                 .message(outdated == 0 ? "" : outdated + " left to replace");
     }
 
-    private Optional<App> app(String id) {
-        return AppId.parse(absolute(id)).flatMap(engine.state()::app);
+    boolean serves(App app) {
+        return !app.definition().isPod();
     }
 
-    private static String path(Change change) {
+    Optional<App> app(String id) {
+        return AppId.parse(absolute(id)).flatMap(engine.state()::app).filter(this::serves);
+    }
+
+    String path(Change change) {
         return "/v2/apps" + absolute(change.id());
     }
 
-    private static String absolute(String id) {
+    static String absolute(String id) {
         return id.startsWith("/") ? id : "/" + id;
     }
 }

@@ -5,11 +5,12 @@ import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.model.Timestamps;
 import io.moorage.workload.json.JsonText;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** Tasks as Marathon answered them. */
-final class TaskJson {
+public final class TaskJson {
     private TaskJson() {}
 
     static ObjectNode task(Instance instance, App app) {
@@ -21,12 +22,7 @@ final class TaskJson {
         json.put("id", instance.taskId().value());
         json.put("appId", instance.appId().value());
         json.put("host", instance.place().host());
-        json.putArray("ipAddresses")
-                .addObject()
-                .put("ipAddress", instance.place().ip())
-                .put("protocol", "IPv4");
-        var ports = json.putArray("ports");
-        instance.place().ports().forEach(ports::add);
+        addresses(json, instance);
         var servicePorts = json.putArray("servicePorts");
         app.map(a -> a.definition().networking().servicePorts())
                 .orElse(List.of())
@@ -39,23 +35,26 @@ final class TaskJson {
         json.putArray("localVolumes");
         if (instance.checked()) {
             var results = json.putArray("healthCheckResults");
+            // Load balancers expect one result per check. The agent reports one verdict for all of them.
+            int checks = Math.max(
+                    1, app.map(a -> a.definition().healthChecks().size()).orElse(1));
             instance.healthy()
-                    .ifPresent(
-                            alive -> results.addObject().put("alive", alive).put("instanceId", instanceId(instance)));
+                    .ifPresent(alive -> results.addAll(Collections.nCopies(
+                            checks, JsonText.object().put("alive", alive).put("instanceId", instance.id()))));
         }
+        instance.details().checkResult().ifPresent(result -> json.set("checkResult", result));
         return json;
     }
 
     static String state(Instance instance) {
-        if (instance.stopping() && !instance.unreachable()) {
-            return "TASK_KILLING";
-        }
-        return "TASK_" + instance.condition();
+        return instance.state().name();
     }
 
-    private static String instanceId(Instance instance) {
-        var id = instance.taskId().value();
-        int end = id.indexOf("._app.");
-        return end < 0 ? id : id.substring(0, end);
+    public static void addresses(ObjectNode json, Instance instance) {
+        json.putArray("ipAddresses")
+                .addObject()
+                .put("ipAddress", instance.place().ip())
+                .put("protocol", "IPv4");
+        instance.place().ports().forEach(json.putArray("ports")::add);
     }
 }

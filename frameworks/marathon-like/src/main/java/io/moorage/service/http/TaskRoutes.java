@@ -21,7 +21,7 @@ import java.util.Set;
 final class TaskRoutes {
     private static final int IDS_MAX = 10_000;
     /** That one request ends, for it is answered once all of them are told to. */
-    private static final int KILLS_MAX = 1_000;
+    static final int KILLS_MAX = 1_000;
 
     private final ServiceEngine engine;
 
@@ -46,6 +46,7 @@ final class TaskRoutes {
         states.addAll(call.parameters("status[]"));
         var wanted = Set.copyOf(states);
         return tasks(engine.view(turn).instances().stream()
+                .filter(i -> !i.isPod())
                 .filter(i -> wanted.isEmpty() || wanted.contains(status(i)))
                 .toList());
     }
@@ -59,8 +60,14 @@ final class TaskRoutes {
     }
 
     Response handleApp(Turn turn, Call call, List<String> path) {
+        if (path.getLast().equals("*") && call.method().equals("GET")) {
+            var prefix = ("/" + String.join("/", path)).replaceFirst("\\*$", "");
+            return tasks(engine.view(turn).instances().stream()
+                    .filter(i -> !i.isPod() && i.appId().value().startsWith(prefix))
+                    .toList());
+        }
         return AppRoutes.withId(path, id -> {
-            if (engine.view(turn).app(id).isEmpty()) {
+            if (engine.view(turn).app(id, false).isEmpty()) {
                 return MarathonAnswer.refused(Refusal.noApp(id));
             }
             var instances = engine.state().instances(id);
@@ -84,7 +91,7 @@ final class TaskRoutes {
             if (!call.method().equals("DELETE")) {
                 return Api.method(call, "DELETE");
             }
-            if (engine.view(turn).app(id).isEmpty()) {
+            if (engine.view(turn).app(id, false).isEmpty()) {
                 return MarathonAnswer.refused(Refusal.noApp(id));
             }
             var instance = find(taskId).filter(i -> i.appId().equals(id));
@@ -111,7 +118,7 @@ final class TaskRoutes {
                         400, "Invalid task ID '%.255s'; use the IDs listed by /v2/tasks".formatted(id.asText()));
             }
             find(id.textValue())
-                    .filter(i -> engine.view(turn).ownsId(i.appId()) && !chosen.contains(i))
+                    .filter(i -> engine.view(turn).ownsId(i.appId()) && !i.isPod() && !chosen.contains(i))
                     .ifPresent(chosen::add);
         }
         return delete(turn, call, chosen, tasksBody(chosen));

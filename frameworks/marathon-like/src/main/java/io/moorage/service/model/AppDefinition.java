@@ -24,7 +24,8 @@ public record AppDefinition(
 
         SortedMap<String, String> labels,
         AppRoles roles,
-        List<String> dependencies) {
+        List<String> dependencies,
+        AppOptions options) {
     public AppDefinition {
 
         healthChecks = List.copyOf(healthChecks);
@@ -72,12 +73,12 @@ public record AppDefinition(
 
     public AppDefinition withInstances(int count) {
         return new AppDefinition(
-                id, spec, count, networking, healthChecks, backoff, lifecycle, labels, roles, dependencies);
+                id, spec, count, networking, healthChecks, backoff, lifecycle, labels, roles, dependencies, options);
     }
 
     public AppDefinition withNetworking(Networking changed) {
         return new AppDefinition(
-                id, spec, instances, changed, healthChecks, backoff, lifecycle, labels, roles, dependencies);
+                id, spec, instances, changed, healthChecks, backoff, lifecycle, labels, roles, dependencies, options);
     }
 
     /** Whether running instances of {@code other} must be replaced; a changed count alone replaces none. */
@@ -90,6 +91,52 @@ public record AppDefinition(
         var role = changed.claim().role();
         var named = role.equals(roles.role()) ? roles : new AppRoles(Optional.of(role), roles.accepted());
         return new AppDefinition(
-                id, changed, instances, networking, healthChecks, backoff, lifecycle, labels, named, dependencies);
+                id,
+                changed,
+                instances,
+                networking,
+                healthChecks,
+                backoff,
+                lifecycle,
+                labels,
+                named,
+                dependencies,
+                options);
+    }
+
+    AppDefinition withOptions(AppOptions changed) {
+        return new AppDefinition(
+                id,
+                spec,
+                instances,
+                networking,
+                healthChecks,
+                backoff,
+                lifecycle,
+                labels,
+                roles,
+                dependencies,
+                changed);
+    }
+
+    public Optional<PodDefinition> pod() {
+        return options.pod();
+    }
+
+    public boolean isPod() {
+        return pod().isPresent();
+    }
+
+    /** Returns the definition of each task of an instance: this app, or the containers of this pod. */
+    public List<AppDefinition> tasks() {
+        return pod().map(pod -> pod.containers().stream()
+                        .map(container -> container.within(this))
+                        .toList())
+                .orElse(List.of(this));
+    }
+
+    /** Returns the specification as it is launched, and as the launch policy must see it. */
+    public TaskSpec launchSpec() {
+        return options.applyTo(spec);
     }
 }

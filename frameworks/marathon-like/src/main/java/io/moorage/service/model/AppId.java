@@ -55,7 +55,7 @@ public record AppId(String value) implements Comparable<AppId> {
 
     /** The app that a task id of ours was made for. */
     public static Optional<AppId> ofTask(String taskId) {
-        int end = taskId.lastIndexOf(".instance-");
+        int end = markerIn(taskId);
         return end <= 0 ? Optional.empty() : parse(taskId.substring(0, end).replace('_', '/'));
     }
 
@@ -86,5 +86,18 @@ public record AppId(String value) implements Comparable<AppId> {
             return false;
         }
         return label.chars().allMatch(c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
+    }
+
+    /** Returns the instance ID with which one of our task IDs begins. */
+    public static String instanceOf(String taskId) {
+        int end = taskId.indexOf('.', markerIn(taskId) + 1);
+        return end < 0 ? taskId : taskId.substring(0, end);
+    }
+
+    /** Finds the start of ".instance-UUID", skipping the name of a container, which may also begin with "instance-". */
+    private static int markerIn(String taskId) {
+        int beforeName = taskId.lastIndexOf('.', taskId.lastIndexOf('.') - 1);
+        int marker = taskId.lastIndexOf(".instance-", beforeName - 1);
+        return marker < 0 ? taskId.lastIndexOf(".instance-") : marker;
     }
 }

@@ -21,7 +21,8 @@ public final class AppLimits {
     public static final double SCALE_MAX = 1_000;
     public static final int PORTS_MAX = 100;
     public static final int ACCEPTED_ROLES_MAX = 32;
-    public static final int HEALTH_CHECKS_MAX = 1;
+    public static final int HEALTH_CHECKS_MAX = 16;
+    public static final int CONTAINERS_MAX = 32;
     public static final int DEPENDENCIES_MAX = 128;
     public static final int PORT_MAX = 65_535;
 

@@ -32,6 +32,9 @@ public final class AppReader {
 
     /** The current definition with the given fields in place of its own. */
     public static Result<AppDefinition> merge(AppDefinition current, JsonNode node) {
+        if (current.isPod()) {
+            return new Result.Refused<>(Refusal.taken(current));
+        }
         var problems = new Problems(Dialect.MARATHON);
         if (!(node instanceof ObjectNode given)) {
             return new Result.Refused<>(
@@ -51,13 +54,15 @@ public final class AppReader {
         return readRewritten(merged, Optional.of(current.id()), problems);
     }
 
-    private static Result<AppDefinition> readRewritten(ObjectNode node, Optional<AppId> pathId, Problems problems) {
+    static Result<AppDefinition> readRewritten(ObjectNode node, Optional<AppId> pathId, Problems problems) {
         var app = new Cursor(node, problems);
         var id = readId(app, pathId);
-        UnsupportedFields.check(app);
+
         var roles = readRoles(app);
-        var spec = new AppSpecReader(roles).read(app);
-        var networking = NetworkReader.read(app, spec.network().mode());
+        var specReader = new AppSpecReader(roles);
+        var spec = specReader.read(app);
+        var networking = NetworkReader.read(app, specReader.mode());
+        var options = AppOptions.read(app, spec, networking);
         var checks = app.objects("healthChecks", AppLimits.HEALTH_CHECKS_MAX).stream()
                 .map(check -> HealthCheckReader.read(check, networking.ports().size()))
                 .toList();
@@ -68,6 +73,10 @@ public final class AppReader {
                 app.number("maxLaunchDelaySeconds", 300, 0, AppLimits.SECONDS_MAX));
         int instances = app.integer("instances", 1, 0, AppLimits.INSTANCES_MAX);
 
+        if (!options.externalVolumes().isEmpty() && !app.has("upgradeStrategy")) {
+            // The old instance must release the volume first.
+            node.putObject("upgradeStrategy").put("minimumHealthCapacity", 0).put("maximumOverCapacity", 0);
+        }
         var lifecycle = readLifecycle(app, networking);
         var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var dependencies = app.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX);
@@ -86,7 +95,8 @@ public final class AppReader {
                 lifecycle,
                 labels,
                 roles,
-                dependencies));
+                dependencies,
+                options));
     }
 
     private static Optional<AppId> readId(Cursor app, Optional<AppId> pathId) {
@@ -172,6 +182,12 @@ public final class AppReader {
                 && spec.command().arguments().isEmpty()
                 && spec.image().isEmpty()) {
             app.invalid("AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
+        }
+        if (spec.executor().isPresent() && app.get("healthChecks").size() > 1) {
+            app.invalidAt("healthChecks", "A custom executor can run only one health check.");
+        }
+        if (app.node().at("/container/docker").hasNonNull("credential")) {
+            app.invalidAt("container/docker/credential", "This field is not supported. Use pullConfig with a secret.");
         }
         int chars = app.node().toString().length();
         if (chars > AppLimits.DEFINITION_CHARS_MAX) {

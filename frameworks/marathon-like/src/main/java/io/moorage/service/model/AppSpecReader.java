@@ -1,16 +1,20 @@
 package io.moorage.service.model;
 
+import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ContainerSpec;
+import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The reader of an app's task specification. */
 final class AppSpecReader extends SpecReader {
     private final AppRoles roles;
+    private NetworkSpec.Mode mode = NetworkSpec.Mode.HOST;
 
     AppSpecReader(AppRoles roles) {
         this.roles = roles;
@@ -56,5 +60,20 @@ final class AppSpecReader extends SpecReader {
         return super.container(app)
                 .or(() ->
                         DeprecatedForms.mapsPorts(app.node()) ? Optional.of(ContainerSpec.PROCESS) : Optional.empty());
+    }
+
+    /** As in Marathon, the bridge of a process is the CNI network {@code mesos-bridge}. */
+    @Override
+    protected NetworkSpec network(Cursor app) {
+        var network = super.network(app);
+        mode = network.mode();
+        return mode == NetworkSpec.Mode.BRIDGE && !app.get("container").hasNonNull("docker")
+                ? NetworkSpec.of(List.of(NamedNetwork.of("mesos-bridge")))
+                : network;
+    }
+
+    /** Returns the network mode that the last definition specified. */
+    NetworkSpec.Mode mode() {
+        return mode;
     }
 }

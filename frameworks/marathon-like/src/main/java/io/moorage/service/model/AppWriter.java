@@ -16,6 +16,10 @@ public final class AppWriter {
     private AppWriter() {}
 
     public static ObjectNode write(AppDefinition app) {
+        return app.pod().map(pod -> pod.write(app)).orElseGet(() -> writeApp(app));
+    }
+
+    private static ObjectNode writeApp(AppDefinition app) {
         var json = JsonText.object();
         json.put("id", app.id().value());
         if (!app.roles().accepted().isEmpty()) {
@@ -49,7 +53,9 @@ public final class AppWriter {
         app.healthChecks().forEach(check -> writeHealthCheck(checks.addObject(), check));
         json.put("instances", app.instances());
         textByName(json.putObject("labels"), app.labels());
-        SpecWriter.network(json, spec.network());
+        SpecWriter.network(
+                json, app.networking().mode() == NetworkSpec.Mode.BRIDGE ? NetworkSpec.BRIDGE : spec.network());
+        app.options().write(json);
         writePorts(json, app.networking());
         writeLifecycle(json, app);
         return json;
@@ -92,7 +98,7 @@ public final class AppWriter {
         json.put("protocol", port.protocol());
     }
 
-    private static void writeHealthCheck(ObjectNode json, HealthCheckDefinition check) {
+    public static void writeHealthCheck(ObjectNode json, HealthCheckDefinition check) {
         json.put("protocol", check.protocol().name());
         if (check.protocol().http()) {
             json.put("path", check.path());

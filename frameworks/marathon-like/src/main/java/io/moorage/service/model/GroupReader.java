@@ -36,10 +36,8 @@ public final class GroupReader {
         }
         return new GroupUpdate(
                 path,
-                list(group, "apps")
-                        .map(apps -> apps.stream()
-                                .flatMap(app -> readApp(app, path).stream())
-                                .toList()),
+                members(group, path, false),
+                members(group, path, true),
                 list(group, "groups")
                         .map(groups -> groups.stream()
                                 .flatMap(below -> readBelow(below, path).stream())
@@ -103,12 +101,21 @@ public final class GroupReader {
         return path;
     }
 
-    private Optional<AppDefinition> readApp(Cursor app, GroupPath group) {
+    private Optional<List<AppDefinition>> members(Cursor group, GroupPath path, boolean pods) {
+        return list(group, pods ? "pods" : "apps")
+                .map(all -> all.stream()
+                        .flatMap(app -> readApp(app, path, pods).stream())
+                        .toList());
+    }
+
+    private Optional<AppDefinition> readApp(Cursor app, GroupPath group, boolean pod) {
         var definition = ((ObjectNode) app.node()).deepCopy();
         if (definition.path("id").isTextual()) {
             definition.put("id", group.absolute(definition.get("id").textValue()));
         }
-        return switch (AppReader.read(definition, Optional.empty())) {
+        return switch (pod
+                ? PodReader.read(definition, Optional.empty())
+                : AppReader.read(definition, Optional.empty())) {
             case Result.Refused<AppDefinition> refused -> {
                 refused.refusal().under(app.path()).addTo(problems);
                 yield Optional.empty();

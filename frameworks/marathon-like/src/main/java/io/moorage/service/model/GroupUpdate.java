@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public record GroupUpdate(
         GroupPath path,
         Optional<List<AppDefinition>> apps,
+        Optional<List<AppDefinition>> pods,
         Optional<List<GroupUpdate>> groups,
         Optional<Double> scaleBy,
         Optional<Instant> version,
@@ -23,26 +24,29 @@ public record GroupUpdate(
         Optional<Boolean> enforceRole) {
     public GroupUpdate {
         apps = apps.map(List::copyOf);
+        pods = pods.map(List::copyOf);
         groups = groups.map(List::copyOf);
     }
 
     /** Of this group and all below. */
     public Stream<AppDefinition> definitions() {
         return Stream.concat(
-                apps.stream().flatMap(List::stream),
+                Stream.concat(apps.stream(), pods.stream()).flatMap(List::stream),
                 groups.stream().flatMap(List::stream).flatMap(GroupUpdate::definitions));
     }
 
     /** Whether an app that is there may stay. */
-    public boolean keeps(AppId id) {
+    public boolean keeps(AppDefinition existing) {
+        var id = existing.id();
         if (!path.covers(id)) {
             return true;
         }
         if (path.holds(id)) {
-            return apps.map(all -> all.stream().anyMatch(app -> app.id().equals(id)))
+            return (existing.isPod() ? pods : apps)
+                    .map(all -> all.stream().anyMatch(app -> app.id().equals(id)))
                     .orElse(true);
         }
-        return groups.map(all -> all.stream().anyMatch(group -> group.path.covers(id) && group.keeps(id)))
+        return groups.map(all -> all.stream().anyMatch(group -> group.path.covers(id) && group.keeps(existing)))
                 .orElse(true);
     }
 

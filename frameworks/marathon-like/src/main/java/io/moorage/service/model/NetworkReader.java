@@ -26,7 +26,7 @@ final class NetworkReader {
             case BRIDGE -> padMappings(app, readMappings(app, 0));
             case NAMED -> readMappings(app, Networking.UNPUBLISHED);
         };
-        checkUnique(app, mode, ports);
+        checkUnique(app, mode == Mode.HOST ? "portDefinitions" : "container/portMappings", mode, ports);
         return new Networking(mode, ports, require);
     }
 
@@ -84,8 +84,7 @@ final class NetworkReader {
         return entry.text("name", AppLimits.NAME_LENGTH_MAX);
     }
 
-    private static void checkUnique(Cursor app, Mode mode, List<Port> ports) {
-        var field = mode == Mode.HOST ? "portDefinitions" : "container/portMappings";
+    static void checkUnique(Cursor app, String field, Mode mode, List<Port> ports) {
         var names = new HashSet<String>();
         var numbers = new HashSet<String>();
         for (var port : ports) {
@@ -95,7 +94,7 @@ final class NetworkReader {
                         "Duplicate port name '%s'. Port names must be unique.",
                         port.name().get());
             }
-            int number = mode == Mode.HOST ? port.servicePort() : port.hostPort();
+            int number = mode == Mode.HOST && port.hostPort() == 0 ? port.servicePort() : port.hostPort();
             // A bridge can map the same host port once for TCP and once for UDP.
             var bindings = Stream.of(port.protocol().split(",", -1))
                     .map(protocol -> number + (mode == Mode.HOST ? "" : protocol))

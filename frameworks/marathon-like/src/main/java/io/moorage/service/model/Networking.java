@@ -25,7 +25,7 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
      * One port.
      *
      * @param containerPort 0 means the same as the host port; always 0 in host mode
-     * @param hostPort 0 means any; always 0 in host mode, where {@code servicePort} names what is demanded
+     * @param hostPort 0 means any; always 0 for an app in host mode, where {@code servicePort} names what is demanded
      * @param servicePort what load balancers show; 0 until one is assigned
      */
     public record Port(
@@ -55,7 +55,7 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
     /** The host port that this port demands, 0 if any will do, or {@link #UNPUBLISHED}. */
     public int demanded(Port port) {
         return switch (mode) {
-            case HOST -> requirePorts ? port.servicePort() : 0;
+            case HOST -> requirePorts ? port.servicePort() : port.hostPort();
             case BRIDGE, NAMED -> port.hostPort();
         };
     }

@@ -50,6 +50,7 @@ public record Refusal(Kind kind, String message, List<Problem> details, List<Str
         var details = problems.all().stream()
                 .filter(problem -> problem.wrongType() == malformed)
                 .map(problem -> new Problem(problem.path(), problem.message()))
+                .distinct()
                 .toList();
         return details.isEmpty()
                 ? Optional.empty()
@@ -89,5 +90,11 @@ public record Refusal(Kind kind, String message, List<Problem> details, List<Str
 
     public static Refusal noApp(AppId id) {
         return of(Kind.NOT_FOUND, "App '%s' does not exist".formatted(id));
+    }
+
+    public static Refusal taken(AppDefinition existing) {
+        return of(
+                Kind.DUPLICATE,
+                "%s with id [%s] already exists.".formatted(existing.isPod() ? "A pod" : "An app", existing.id()));
     }
 }

@@ -53,7 +53,7 @@ final class ContainerMounts {
         return Path.of(volume.hostPath()).isAbsolute() ? HostVolumes.existing(source) : Files.createDirectories(source);
     }
 
-    private static String target(String containerPath) {
+    static String target(String containerPath) {
         return Path.of(SANDBOX).resolve(containerPath).normalize().toString();
     }
 }

@@ -11,10 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Flags of the Docker command line that a task may add. Only those are here that reach nothing of the host and undo nothing that the agent sets:
- * limits, mounts, networks, logs, names, restarts and privileges have their own fields or none.
+ * limits, mounts, networks, logs, names, restarts and privileges have their own fields or none. The exception is {@code mount}, for volume drivers, which tenants need a grant to use.
  */
 final class DockerParameters {
     static final List<String> ALLOWED = List.of(
@@ -27,6 +28,7 @@ final class DockerParameters {
             "hostname",
             "init",
             "label",
+            "mount",
             "read-only",
             "shm-size",
             "stop-signal",
@@ -85,6 +87,11 @@ final class DockerParameters {
             case "hostname" -> create.withHostName(value);
             case "init" -> host.withInit(yes(parameter));
             case "label" -> label(parameter);
+            case "mount" ->
+                host.withMounts(Stream.concat(
+                                Stream.ofNullable(host.getMounts()).flatMap(List::stream),
+                                Stream.of(DriverVolume.parse(value)))
+                        .toList());
             case "read-only" -> host.withReadonlyRootfs(yes(parameter));
             case "shm-size" -> host.withShmSize(size(parameter));
             case "stop-signal" -> create.withStopSignal(value);

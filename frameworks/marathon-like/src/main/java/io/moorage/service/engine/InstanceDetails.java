@@ -1,0 +1,113 @@
+package io.moorage.service.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.CheckStatus;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.state.StoredJson;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The state that only some instances have.
+ *
+ * @param containers those of a pod, in the order of its definition; empty for an app
+ * @param checkResult the last result of an app's {@code check}, in Marathon's JSON
+ */
+public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode> checkResult) {
+    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty());
+
+    public InstanceDetails {
+        containers = List.copyOf(containers);
+    }
+
+    static InstanceDetails staged(AppDefinition app, String instanceId, Instant now) {
+        return app.pod()
+                .map(pod -> new InstanceDetails(
+                        pod.containers().stream()
+                                .map(container -> new ContainerState(
+                                        InstanceTask.taskId(instanceId, container.name()),
+                                        container.name(),
+                                        TaskState.TASK_STAGING,
+                                        !container.task().healthChecks().isEmpty(),
+                                        Optional.empty(),
+                                        now))
+                                .toList(),
+                        Optional.empty()))
+                .orElse(NONE);
+    }
+
+    InstanceDetails withStatus(int container, TaskStatus status) {
+        var changed = new ArrayList<>(containers);
+        changed.set(container, containers.get(container).after(status));
+        return new InstanceDetails(changed, checkResult);
+    }
+
+    InstanceDetails withCheck(CheckStatus status) {
+        var json = JsonText.object();
+        switch (status) {
+            case CheckStatus.Http(var code) ->
+                code.ifPresent(value -> json.putObject("http").put("statusCode", value));
+            case CheckStatus.Tcp(var succeeded) ->
+                succeeded.ifPresent(value -> json.putObject("tcp").put("succeeded", value));
+            case CheckStatus.Command(var code) ->
+                code.ifPresent(value -> json.putObject("command").put("exitCode", value));
+        }
+        return new InstanceDetails(containers, json.isEmpty() ? Optional.empty() : Optional.of(json));
+    }
+
+    Stream<ContainerState> live() {
+        return containers.stream().filter(container -> !container.state().terminal());
+    }
+
+    /** Returns false if any live container is unhealthy, true if all pass their checks, and otherwise empty. */
+    Optional<Boolean> healthy() {
+        var results = live().filter(ContainerState::checked)
+                .map(ContainerState::healthy)
+                .toList();
+        if (results.contains(Optional.of(false))) {
+            return Optional.of(false);
+        }
+        return results.contains(Optional.<Boolean>empty())
+                        || containers.stream().noneMatch(ContainerState::checked)
+                ? Optional.empty()
+                : Optional.of(true);
+    }
+
+    void write(ObjectNode instance) {
+        checkResult.ifPresent(result -> instance.set("checkResult", result));
+        for (var container : containers) {
+            var json = instance.withArrayProperty("containers")
+                    .addObject()
+                    .put("taskId", container.taskId().value())
+                    .put("name", container.name())
+                    .put("state", container.state().name())
+                    .put("checked", container.checked());
+            container.healthy().ifPresent(healthy -> json.put("healthy", healthy));
+            StoredJson.time(json, "since", container.since());
+        }
+    }
+
+    static InstanceDetails read(JsonNode instance) {
+        var details = new InstanceDetails(
+                instance.path("containers")
+                        .valueStream()
+                        .map(json -> new ContainerState(
+                                new TaskId(StoredJson.text(json, "taskId")),
+                                StoredJson.text(json, "name"),
+                                TaskState.valueOf(StoredJson.text(json, "state")),
+                                json.get("checked").booleanValue(),
+                                Optional.ofNullable(json.get("healthy")).map(JsonNode::booleanValue),
+                                StoredJson.time(json, "since")))
+                        .toList(),
+                Optional.ofNullable(instance.get("checkResult")));
+        return details.equals(NONE) ? NONE : details;
+    }
+}

@@ -1,0 +1,122 @@
+package io.moorage.service.events;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.Start;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.workload.Turn;
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.http.Call;
+import java.time.Duration;
+import java.util.List;
+
+/** The scheduler's entry to events and metrics. Call one {@code take} method at the start of a turn, and {@link #flush} at its end. */
+public final class EventBus {
+    /** The key of the only record that the bus stores. */
+    public static final String STATE_KEY = EventCallbacks.KEY;
+
+    private static final String EVENTS_TIMER = "events";
+    private static final String METRICS_TIMER = "metrics";
+    private static final Duration METRICS_DELAY = Duration.ofSeconds(1);
+
+    private final ServiceEngine engine;
+    private final EventLog log = new EventLog();
+    private final ServiceMetrics metrics = new ServiceMetrics();
+    private final EventStreams streams;
+    private final EventCallbacks callbacks;
+    private final ChangeEvents changes;
+    private final String master;
+    private boolean registered;
+    private boolean metricsDue;
+
+    public EventBus(ServiceEngine engine, Start start) {
+        this.engine = engine;
+        streams = new EventStreams(log, start.entropy());
+        callbacks = new EventCallbacks(log, start.state());
+        changes = new ChangeEvents(engine.state(), log);
+        master = start.config().getOrDefault("leader", "");
+        registered = !start.state().isEmpty();
+        log.at(start.now());
+        engine.state().listen(changes);
+    }
+
+    /** Observes an event, and returns whether it was meant only for the bus. */
+    public boolean take(Turn turn, SchedulerEvent event) {
+        log.at(turn.now());
+        changes.causedBy(event);
+        switch (event) {
+            case SchedulerEvent.Requested requested -> {
+                return route(turn, requested);
+            }
+            case SchedulerEvent.TimerFired(var name) -> {
+                if (name.equals(METRICS_TIMER)) {
+                    metricsDue = false;
+                    turn.io(new IoCall.PublishMetrics(metrics.collect(engine, streams.count())));
+                }
+                return name.equals(METRICS_TIMER) || name.equals(EVENTS_TIMER);
+            }
+            case SchedulerEvent.Subscribed subscribed -> subscribed(subscribed.frameworkId());
+            case SchedulerEvent.Error error -> log.add("scheduler_disconnected_event", List.of());
+            default -> {}
+        }
+        return false;
+    }
+
+    public void take(Turn turn, IoEvent event) {
+        log.at(turn.now());
+        switch (event) {
+            case IoEvent.StreamClosed closed -> streams.closed(closed);
+            case IoEvent.HttpResponded responded -> callbacks.responded(responded.id());
+            case IoEvent.HttpFailed failed -> callbacks.failed(failed);
+        }
+    }
+
+    /** Publishes the turn's events. The master writes them after it has committed the turn. */
+    public void flush(Turn turn) {
+        changes.endTurn();
+        long before = log.published();
+        boolean more = log.publish(event -> {
+            metrics.count(event);
+            streams.publish(turn, event);
+        });
+        callbacks.send(turn);
+        if (more) {
+            turn.call(new SchedulerCall.SetTimer(EVENTS_TIMER, turn.now()));
+        }
+        if (log.published() > before && !metricsDue) {
+            metricsDue = true;
+            turn.call(new SchedulerCall.SetTimer(METRICS_TIMER, turn.now().plus(METRICS_DELAY)));
+        }
+    }
+
+    static String clientAddress(Request request) {
+        return request.headers().getOrDefault(Request.CLIENT_ADDRESS_HEADER, "");
+    }
+
+    private void subscribed(FrameworkId id) {
+        var json = log.add(registered ? "scheduler_reregistered_event" : "scheduler_registered_event", List.of())
+                .put("master", master);
+        if (!registered) {
+            json.put("frameworkId", id.value());
+        }
+        registered = true;
+    }
+
+    private boolean route(Turn turn, SchedulerEvent.Requested requested) {
+        var call = Call.of(requested.request());
+        if (call.segments().equals(List.of("v2", "eventSubscriptions"))) {
+            turn.call(new SchedulerCall.Respond(requested.requestId(), callbacks.handle(turn, call)));
+        } else if (!call.segments().equals(List.of("v2", "events"))) {
+            return false;
+        } else if (call.method().equals("GET")) {
+            streams.open(turn, requested);
+        } else {
+            turn.call(new SchedulerCall.Respond(requested.requestId(), Answer.message(405, "Use GET.")));
+        }
+        return true;
+    }
+}

@@ -1,0 +1,58 @@
+package io.moorage.service.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.service.engine.App;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppWriter;
+import io.moorage.service.model.PodReader;
+import io.moorage.service.model.Result;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.RejectedException;
+import java.util.Map;
+import java.util.Optional;
+
+/** Serves pods as the workload kind {@code pod}. */
+public final class PodKind extends ServiceKind {
+    public static final String NAME = "pod";
+
+    public PodKind(ServiceEngine engine, Api api) {
+        super(engine, api);
+    }
+
+    @Override
+    public Runnable prepare(Change change, Cursor definition) {
+        var pod = fields(definition);
+        if (engine.commands().preview(change.turn(), PodReader.read(pod, Optional.empty()), change.force())
+                instanceof Result.Refused<AppDefinition> refused) {
+            throw new RejectedException(MarathonAnswer.refused(refused.refusal()));
+        }
+        return () -> put(change, pod);
+    }
+
+    @Override
+    public void scale(Change change, String component, int count) {
+        put(change, AppWriter.write(app(change.id()).orElseThrow().definition().withInstances(count)));
+    }
+
+    @Override
+    public void remove(Change change) {
+        forward(change, "DELETE", path(change), Map.of("force", true), JsonText.object());
+    }
+
+    @Override
+    boolean serves(App app) {
+        return app.definition().isPod();
+    }
+
+    @Override
+    String path(Change change) {
+        return "/v2/pods" + absolute(change.id());
+    }
+
+    private void put(Change change, JsonNode pod) {
+        forward(change, "PUT", path(change), Map.of("force", change.force()), pod);
+    }
+}

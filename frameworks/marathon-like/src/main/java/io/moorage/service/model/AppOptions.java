@@ -1,0 +1,53 @@
+package io.moorage.service.model;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.ContainerInfo;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.TaskSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The settings that most definitions do not use.
+ *
+ * @param pod present if the definition is a pod, whose specification then has the total resources of an instance
+ */
+public record AppOptions(
+        Optional<PodDefinition> pod,
+        Optional<HealthCheckDefinition> check,
+        ProcessOptions process,
+        List<ExternalVolume> externalVolumes) {
+    public AppOptions {
+        externalVolumes = List.copyOf(externalVolumes);
+    }
+
+    static AppOptions read(Cursor app, TaskSpec spec, Networking networking) {
+        return new AppOptions(
+                Optional.empty(),
+                app.object("check")
+                        .filter(check -> !check.node().isEmpty())
+                        .map(check -> CheckJson.read(check, networking.ports().size())),
+                ProcessOptions.read(app, spec),
+                ExternalVolume.readAll(app, spec));
+    }
+
+    void write(ObjectNode json) {
+        check.ifPresent(given -> CheckJson.write(json.putObject("check"), given));
+        process.write(json);
+        externalVolumes.forEach(
+                volume -> volume.write(json.withArray("/container/volumes").addObject()));
+    }
+
+    AppOptions withPod(PodDefinition definition) {
+        return new AppOptions(Optional.of(definition), check, process, externalVolumes);
+    }
+
+    /** Adds the settings that agents receive as Docker parameters. */
+    TaskSpec applyTo(TaskSpec spec) {
+        return spec.withParameters(Stream.concat(
+                        externalVolumes.stream().map(ExternalVolume::parameter),
+                        process.shmSizeMib().stream().map(size -> new ContainerInfo.Parameter("shm-size", size + "m")))
+                .toList());
+    }
+}

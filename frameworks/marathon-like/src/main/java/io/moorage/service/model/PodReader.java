@@ -1,0 +1,183 @@
+package io.moorage.service.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Value;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.NetworkSpec;
+import io.moorage.workload.spec.SpecLimits;
+import io.moorage.workload.spec.TaskSpec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The reader of pods. It translates the pod and each container into apps, so that the rules for apps apply to both. */
+public final class PodReader {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+
+    /** A task ID has up to 255 characters, of which the instance ID and separators take 48. */
+    private static final int ID_AND_NAME_LENGTH_MAX = 207;
+
+    private final Cursor pod;
+    private final SequencedMap<String, Cursor> containers;
+    private final SequencedMap<String, Cursor> volumes;
+
+    private PodReader(Cursor pod) {
+        this.pod = pod;
+        containers = byName(pod, "containers", AppLimits.CONTAINERS_MAX);
+        volumes = byName(pod, "volumes", SpecLimits.VOLUMES_MAX);
+    }
+
+    /** Reads a pod; {@code id} is that of the request path, if it has one. */
+    public static Result<AppDefinition> read(JsonNode node, Optional<AppId> id) {
+        var problems = new Problems(Dialect.MARATHON);
+        if (!node.isObject()) {
+            problems.type("", "error.expected.jsobject");
+        }
+        var pod = new PodReader(new Cursor(PodSchema.normalize(new Cursor(node, problems)), problems)).read(id);
+        return Refusal.ofProblems(problems)
+                .<Result<AppDefinition>>map(Result.Refused::new)
+                .orElseGet(() -> new Result.Ok<>(pod.orElseThrow()));
+    }
+
+    private Optional<AppDefinition> read(Optional<AppId> id) {
+        checkWhole();
+        var endpoints = new PodEndpoints(pod, containers.values());
+        var members = containers.values().stream()
+                .flatMap(container -> new PodContainerReader(pod, container, endpoints).read(volumes).stream())
+                .toList();
+        var resources = pod.object("executorResources").orElseThrow();
+        var executor = new Sizes(
+                resources.number("cpus", 0, 0, SpecLimits.CPUS_MAX),
+                resources.number("mem", 0, 0, SpecLimits.AMOUNT_MAX),
+                resources.number("disk", 0, 0, SpecLimits.AMOUNT_MAX));
+        return translate(members, executor).readApp(id).map(whole -> {
+            checkContainers(whole, members);
+            var definition = new PodDefinition(storedJson(whole), members, executor);
+            return whole.withNetworking(endpoints.networking(whole.networking().mode()))
+                    .withOptions(whole.options().withPod(definition));
+        });
+    }
+
+    private ObjectNode storedJson(AppDefinition whole) {
+        var json = ((ObjectNode) pod.node()).deepCopy().remove(List.of("id", "scaling", "role", "user"));
+        var app = AppWriter.write(whole);
+        json.withObjectProperty("scheduling").set("upgrade", app.get("upgradeStrategy"));
+        json.withObjectProperty("scheduling").set("unreachableStrategy", app.get("unreachableStrategy"));
+        return json;
+    }
+
+    /** Returns an app that is placed and scaled as the pod must be. Its command never runs. */
+    private Translation translate(List<PodDefinition.Container> members, Sizes executor) {
+        var app = new Translation(pod);
+        var specs = members.stream().map(member -> member.task().spec()).toList();
+        var sizes = Stream.concat(Stream.of(executor), specs.stream().map(TaskSpec::sizes))
+                .toList();
+        app.json()
+                .put("cmd", "pod")
+                .put("cpus", total(sizes, Sizes::cpus))
+                .put("mem", total(sizes, Sizes::mem))
+                .put("disk", total(sizes, Sizes::disk))
+                .put("gpus", total(sizes, Sizes::gpus));
+        specs.stream()
+                .flatMap(spec -> spec.image().stream())
+                .findFirst()
+                .ifPresent(image -> app.json().withObject("/container/docker").put("image", image));
+        app.copy(pod, "", "id", "role", "user", "labels", "networks");
+        app.copy(pod.object("scaling").orElseThrow(), "", "instances");
+        translateScheduling(pod.object("scheduling").orElseThrow(), app);
+        volumes.values().stream().filter(volume -> volume.has("persistent")).forEach(volume -> {
+            var entry = app.append("/container/volumes", volume);
+            app.rename(volume, "name", entry, "containerPath");
+            app.copy(volume, entry, "persistent");
+        });
+        return app;
+    }
+
+    private static void translateScheduling(Cursor scheduling, Translation app) {
+        var backoff = scheduling.object("backoff").orElseThrow();
+        app.rename(backoff, "backoff", "", "backoffSeconds");
+        app.rename(backoff, "maxLaunchDelay", "", "maxLaunchDelaySeconds");
+        app.copy(backoff, "", "backoffFactor");
+        app.rename(scheduling, "upgrade", "", "upgradeStrategy");
+        app.copy(scheduling, "", "killSelection", "unreachableStrategy");
+        scheduling.object("placement").ifPresent(placement -> {
+            app.copy(placement, "", "acceptedResourceRoles");
+            app.origin("/constraints", placement.path() + "/constraints");
+            for (var constraint : placement.objects("constraints", SpecLimits.CONSTRAINTS_MAX)) {
+                var parts = app.json()
+                        .withArrayProperty("constraints")
+                        .addArray()
+                        .add(constraint.requiredText("fieldName", AppLimits.NAME_LENGTH_MAX))
+                        .add(constraint.requiredText("operator", AppLimits.NAME_LENGTH_MAX));
+                constraint.text("value", AppLimits.NAME_LENGTH_MAX).ifPresent(parts::add);
+            }
+        });
+    }
+
+    /** Rounds each part as a launch does, so that an offer that fits the total fits the parts. */
+    private static double total(List<Sizes> sizes, ToDoubleFunction<Sizes> amount) {
+        return sizes.stream()
+                        .mapToLong(part ->
+                                Value.Scalar.of(amount.applyAsDouble(part)).thousandths())
+                        .sum()
+                / 1000.0;
+    }
+
+    private void checkWhole() {
+        if (!pod.has("containers")) {
+            pod.invalidAt("containers", "A pod needs at least one container.");
+        }
+        if (!pod.get("scaling").path("kind").asText().equals("fixed")) {
+            pod.invalidAt("scaling/kind", "Must be 'fixed'.");
+        }
+        if (pod.bool("legacySharedCgroups", false)) {
+            pod.invalidAt("legacySharedCgroups", "Each container has its own limits. Use resourceLimits instead.");
+        }
+        if (!pod.get("linuxInfo").isEmpty()) {
+            pod.invalidAt("linuxInfo", "This field is supported only on containers.");
+        }
+        if (pod.node().toString().length() > AppLimits.DEFINITION_CHARS_MAX) {
+            pod.invalid(
+                    "The pod is too large (limit %d characters). Move large content into files.",
+                    AppLimits.DEFINITION_CHARS_MAX);
+        }
+    }
+
+    private void checkContainers(AppDefinition whole, List<PodDefinition.Container> members) {
+        containers.forEach((name, container) -> {
+            if (!NAME.matcher(name).matches()) {
+                container.invalidAt("name", "Must consist of up to 63 lowercase letters, digits and inner dashes.");
+            } else if (whole.id().value().length() + name.length() > ID_AND_NAME_LENGTH_MAX) {
+                container.invalidAt(
+                        "name", "The pod's ID and this name may have %d characters together.", ID_AND_NAME_LENGTH_MAX);
+            }
+        });
+        if (pod.problems().all().isEmpty()
+                && whole.networking().mode() != NetworkSpec.Mode.HOST
+                && whole.spec().image().isPresent()
+                && members.stream()
+                        .anyMatch(member -> member.task().spec().image().isEmpty())) {
+            pod.invalidAt(
+                    "networks",
+                    "Processes and images can share only the host's network. Give every container an image.");
+        }
+    }
+
+    private static SequencedMap<String, Cursor> byName(Cursor pod, String field, int max) {
+        var entries = new LinkedHashMap<String, Cursor>();
+        for (var entry : pod.objects(field, max)) {
+            if (entries.put(entry.requiredText("name", AppLimits.NAME_LENGTH_MAX), entry) != null) {
+                entry.invalidAt("name", "Names must be unique.");
+            }
+        }
+        return entries;
+    }
+}

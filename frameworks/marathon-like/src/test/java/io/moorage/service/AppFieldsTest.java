@@ -1,0 +1,135 @@
+package io.moorage.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.CheckStatus;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.HealthCheck;
+import io.moorage.api.NamedNetwork;
+import io.moorage.api.Role;
+import io.moorage.api.StatusSource;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskLimits;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.testkit.SchedulerHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The effects of optional fields on the launched task, after the definition has been stored and read again. */
+class AppFieldsTest {
+    private static final String EXTERNAL = """
+            'container':{'docker':{'image':'i'},'volumes':[{'containerPath':'/d','mode':'RO',
+              'external':{'name':'v','size':5,'options':{'dvdi/driver':'nfs','dvdi/o':'a,b'}}}]}""";
+
+    private final SchedulerHost host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+
+    @Test
+    void shouldRunEveryHealthCheckAndListAResultForEach() {
+        var task = launch(
+                "'requirePorts':true,'ports':[31001,31002],'healthChecks':[{'path':'/up'},{'protocol':'TCP','portIndex':1,'path':'/'}]");
+        assertThat(task.healthChecks())
+                .extracting(HealthCheck::probe)
+                .containsExactly(new HealthCheck.Http("http", 31001, "/up"), new HealthCheck.Tcp(31002));
+        host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
+        assertThat(host.get("/v2/apps/*/tasks").findValuesAsText("alive")).containsExactly("true", "true");
+    }
+
+    @Test
+    void shouldReportTheResultOfACheck() {
+        var task = launch("'check':{'exec':{'command':{'argv':['test','a b']}}}");
+        assertThat(((HealthCheck.Command) task.check().orElseThrow().probe())
+                        .command()
+                        .value())
+                .isEqualTo("'test' 'a b'");
+        host.send(new TaskStatus(
+                task.taskId(),
+                TaskState.TASK_RUNNING,
+                StatusSource.AGENT,
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                host.now(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new CheckStatus.Command(Optional.of(4)))));
+        host.restart();
+        assertThat(host.get("/v2/tasks")
+                        .at("/tasks/0/checkResult/command/exitCode")
+                        .asInt())
+                .isEqualTo(4);
+    }
+
+    @Test
+    void shouldPassLimitsAndATerminal() {
+        var task = launch("'tty':true,'resourceLimits':{'cpus':'unlimited','mem':256}");
+        assertThat(task.limits()).isEqualTo(new TaskLimits(Optional.of(TaskLimits.UNBOUNDED), Optional.of(256L << 20)));
+        assertThat(task.terminal()).isPresent();
+    }
+
+    @Test
+    void shouldSizeSharedMemory() {
+        var task =
+                launch("'container':{'docker':{'image':'i'},'linuxInfo':{'ipcInfo':{'mode':'PRIVATE','shmSize':16}}}");
+        assertThat(task.container().orElseThrow().parameters())
+                .containsExactly(new ContainerInfo.Parameter("shm-size", "16m"));
+    }
+
+    @Test
+    void shouldBridgeAProcessThroughCni() {
+        var container = launch(
+                        "'networks':[{'mode':'container/bridge'}],'container':{'portMappings':[{'containerPort':80,'hostPort':31007}]}")
+                .container()
+                .orElseThrow();
+        assertThat(container.networks()).containsExactly(NamedNetwork.of("mesos-bridge"));
+        assertThat(container.portMappings()).containsExactly(new ContainerInfo.PortMapping(31007, 80, "tcp"));
+    }
+
+    @Test
+    void shouldGiveAnExternalVolumeToOneInstanceAtATime() {
+        assertThat(launch(EXTERNAL).container().orElseThrow().parameters())
+                .containsExactly(new ContainerInfo.Parameter(
+                        "mount",
+                        "source=v,target=/d,readonly=true,volume-driver=nfs,\"volume-opt=o=a,b\",volume-opt=size=5"));
+        assertThat(host.request("PUT", "/v2/groups?force=true", "{'scaleBy':2}").status())
+                .isEqualTo(422);
+        assertThat(host.request("PUT", "/v2/apps/other", "{" + EXTERNAL + "}").status())
+                .isEqualTo(422);
+        host.request("POST", "/v2/apps/web/restart?force=true", "");
+        host.offer();
+        assertThat(host.live()).hasSize(1);
+
+        host.actAs(Requester.of(List.of(new Role("team")), LaunchPolicy.NONE));
+        assertThat(host.request("PUT", "/v2/apps/other", "{" + EXTERNAL + "}").status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void shouldGroupTaskStatisticsByVersion() {
+        launch("'instances':2");
+        host.advance(Duration.ofSeconds(9));
+        host.request("PUT", "/v2/apps/web?force=true", "{'cmd':'next'}");
+        host.offer();
+        var stats = host.get("/v2/apps?embed=apps.taskStats").at("/apps/0/taskStats");
+        assertThat(stats.at("/withLatestConfig/stats").toString().replace("\"", ""))
+                .isEqualTo("{counts:{staged:2,running:0,healthy:0,unhealthy:0}}");
+        assertThat(stats.at("/withOutdatedConfig/stats/counts/running").asInt()).isEqualTo(2);
+        assertThat(stats.at("/totalSummary/stats/lifeTime/medianSeconds").asDouble())
+                .isEqualTo(10);
+    }
+
+    private TaskInfo launch(String fields) {
+        var response = host.request("POST", "/v2/apps", "{'id':'web','cmd':'run'," + fields + "}");
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);
+        host.restart();
+        host.addAgent("a", 8);
+        host.settle(1);
+        return host.live().getFirst().info();
+    }
+}
