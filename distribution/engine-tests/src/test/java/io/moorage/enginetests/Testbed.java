@@ -42,7 +42,7 @@ final class Testbed implements AutoCloseable {
         assertThat(namespace).isNotEmpty().isNotEqualTo(namespace(ProcessHandle.current()));
         shell = new Shell(
                 outside.home(),
-                List.of("nsenter", "--net", "--target=" + holder.process().pid()));
+                List.of("nsenter", "--net", "--target=" + holder.process().pid(), "env", "MOOR_MASTER=127.0.0.1:5050"));
         assertThat(shell.run("ip route")).isEmpty();
         try {
             master = startMaster();

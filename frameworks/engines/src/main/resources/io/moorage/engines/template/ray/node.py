@@ -1,4 +1,4 @@
-"""The readiness and monitor hooks of a Ray node, on the interface that Ray's own autoscaler uses."""
+"""The hooks of a Ray node. They use the same interface as Ray's own autoscaler."""
 import collections
 import socket
 import sys
@@ -101,6 +101,22 @@ def retire(gcs):
                     return
 
 
-await_port(env["HEAD_IP"], env["HEAD_PORT_DASHBOARD"])
-await_port(env["IP"], env["PORT_AGENT"])
-{"ready": ready, "demand": demand, "retire": retire}[sys.argv[1]](GcsClient(address=env["RAY_ADDRESS"]))
+def start():
+    """Runs 'ray start' with this script's arguments."""
+    from ray.scripts import scripts
+
+    if env["COMPONENT"] != "head":
+        await_port(env["HEAD_IP"], env["HEAD_PORT_DASHBOARD"])
+        if env["IP"] == "127.0.0.1":
+            # The setting that keeps Ray on loopback (see bin/run) also makes this command refuse to start a worker.
+            scripts.ray_constants.ENABLE_RAY_CLUSTER = True
+            scripts.services.get_node_ip_address = lambda address=None: env["IP"]
+    scripts.main()
+
+
+if sys.argv[1] == "start":
+    start()
+else:
+    await_port(env["HEAD_IP"], env["HEAD_PORT_DASHBOARD"])
+    await_port(env["IP"], env["PORT_AGENT"])
+    {"ready": ready, "demand": demand, "retire": retire}[sys.argv[1]](GcsClient(address=env["RAY_ADDRESS"]))
