@@ -339,14 +339,19 @@ public final class MasterLoop implements AutoCloseable {
                 statistics.offerCycles().record(offersMadeNanos - begun);
             }
             checkEnded(leading);
-        } else if (newTermDeadline.filter(now::isAfter).isPresent()
-                && registry.status().leads()) {
+        } else if (newTermDeadline.filter(now::isAfter).isPresent() && stillLeadsInEndedTerm()) {
             newTermDeadline = Optional.empty();
             fail(
                     "The registry lost a command without a change of term. Restart the master.",
                     new IllegalStateException("No new term after a lost append."));
         }
         statistics.parked(leadership == null ? 0 : leadership.parkedTurns());
+    }
+
+    /** The registry leads in a later term before it announces that term. */
+    private boolean stillLeadsInEndedTerm() {
+        var status = registry.status();
+        return status.leads() && status.term() == position.term();
     }
 
     private void released(Epoch epoch, Released released) {
