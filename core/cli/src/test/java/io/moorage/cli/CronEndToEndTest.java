@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +65,9 @@ class CronEndToEndTest {
         up.await("an ended run in the history", () -> !entries("outcome").isEmpty());
         assertThat(entries("outcome")).allMatch(entry -> entry.at("/exit/code").asInt() == 7);
         assertThat(terminal.run("logs", "tick").output()).contains("tick");
+        assertThat(getJson("/metrics")).contains("\"jobs.run.failure.tick\":{\"count\":");
+        assertThat(getJson("/metrics/prometheus")).contains("moorage_leads 1");
+        checkManualRuns();
 
         // when everything is killed and started again
         up.kill();
@@ -79,6 +86,36 @@ class CronEndToEndTest {
             assertThat(ran.contains(slot) || told.contains(slot))
                     .as("slot %s ran, or it is known why not", slot)
                     .isTrue();
+        }
+    }
+
+    private void checkManualRuns() throws Exception {
+        var name = "report #1";
+        terminal.master()
+                .post(
+                        "/v1/scheduler/iso8601",
+                        Optional.of(job().put("name", name)
+                                .put("schedule", "R3/2020-01-01T00:00Z/P1D")
+                                .put("command", "echo $MODE $CHRONOS_JOB_RUN_TIME")));
+        terminal.run("jobs", name, "--now", "--param", "MODE=a=b");
+        up.await(
+                "the parameter is printed",
+                () -> terminal.run("logs", name).output().contains("a=b"));
+        assertThat(terminal.run("jobs", name, "--backfill", "2020-01-01", "2020-01-02")
+                        .output())
+                .contains("slots: 2");
+        up.await(
+                "the last slot is printed",
+                () -> terminal.run("logs", name).output().contains("1577923200000"));
+    }
+
+    private String getJson(String path) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(
+                        URI.create(terminal.master().address().url() + path))
+                .header("Accept", "application/json");
+        try (var client = HttpClient.newHttpClient()) {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
         }
     }
 

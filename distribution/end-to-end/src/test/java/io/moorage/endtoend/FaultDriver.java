@@ -204,7 +204,7 @@ final class FaultDriver {
         FaultCluster.await(
                 "both standbys have a current copy",
                 () -> FaultNetwork.others(client.leader(FaultNetwork.MASTERS)).stream()
-                        .allMatch(master -> client.send(master, "GET", "/metrics", "")
+                        .allMatch(master -> client.send(master, "GET", "/metrics/prometheus", "")
                                 .body()
                                 .contains("\nmoorage_standby_current 1")));
     }

@@ -31,6 +31,8 @@ public record LaunchRules(
             List.of(),
             "networks",
             List.of(),
+            "webhooks",
+            List.of(),
             "devices",
             List.of("*"),
             "docker_parameters",

@@ -93,6 +93,7 @@ public final class NativeRoutes {
     private Router router(Consumer<Router> first) {
         var router = Router.router(vertx);
         router.head().handler(NativeRoutes::asGet);
+        new MetricsAliases(parts.plugins()).mount(router);
         router.route().handler(parts.names()::handle);
         router.route().handler(new ForeignPages()::handle);
         router.route().handler(parts.reads()::handle);
