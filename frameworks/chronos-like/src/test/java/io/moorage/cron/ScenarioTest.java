@@ -596,6 +596,27 @@ class ScenarioTest extends CronScenario {
     }
 
     @Test
+    void shouldPostponeUpdatesForAtMostTwoSecondsWhileABurstLaunches() {
+        // given
+        for (int i = 0; i <= 2_000; i++) {
+            create("j" + i, EVERY_MINUTE + ",'cpus':0.0001,'mem':0.001,'disk':0.001");
+        }
+        host.advance(MINUTE);
+        host.offer();
+        var tasks = host.live().subList(0, 600);
+
+        // when
+        tasks.forEach(task -> host.update(task.info().taskId(), TaskState.TASK_RUNNING));
+        assertThat(host.unacknowledgedCount()).isEqualTo(600);
+        end(tasks.getFirst(), TaskState.TASK_FINISHED);
+        host.advance(Duration.ofSeconds(2));
+
+        // then
+        assertThat(host.unacknowledgedCount()).isZero();
+        assertThat(history(tasks.getFirst().info().name(), "startedAt")).hasSize(1);
+    }
+
+    @Test
     void shouldKeepBatchesSmallWhenManyJobsAreOverWithTheSameSlot() {
         // given
         var long150 = "j".repeat(150);

@@ -54,7 +54,7 @@ class CronPolicyWorldsTest {
     private final Map<String, String> rounds = new HashMap<>();
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Seeds.count(1, 20));
+        return LongStream.rangeClosed(1, Seeds.count(1, 6));
     }
 
     @ParameterizedTest

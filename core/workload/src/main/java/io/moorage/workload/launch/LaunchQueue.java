@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A queue of pending launches, with a count and an earliest launch time per key. The caller is responsible for limiting
@@ -111,6 +112,11 @@ public final class LaunchQueue<K> {
         var launchable = new ArrayList<Launchable<K>>(ready.size());
         ready.forEach(entry -> launchable.add(new Launchable<>(entry.key, entry.count)));
         return launchable;
+    }
+
+    /** Returns the ready keys in launch order, without copying them. The queue must not change meanwhile. */
+    public Stream<K> readyKeys() {
+        return ready.stream().map(Entry::key);
     }
 
     public boolean nobodyReady() {

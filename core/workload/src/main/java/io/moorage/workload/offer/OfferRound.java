@@ -94,7 +94,8 @@ public final class OfferRound<K, G, W> {
         }
     }
 
-    private boolean full() {
+    /** Returns whether the round has reached a limit, so that further launches need another round. */
+    public boolean full() {
         return launched >= LAUNCHES_MAX
                 || chars >= LAUNCH_CHARS_MAX
                 || recordChars >= RECORD_CHARS_MAX

@@ -22,6 +22,7 @@ public final class CronEngine {
     private final CronState state;
     private final Reconciliation<Instance> reconciliation;
     private final Steering steering;
+    private final DeferredUpdates deferred;
     private final EventDispatcher<Instance> dispatcher;
     private final Commands commands;
 
@@ -37,14 +38,19 @@ public final class CronEngine {
         var facts = new InstanceFacts(state, attempts);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
         var slots = new Slots(state, runs, backfills);
-        steering = new Steering(state, slots, runs, attempts, reconciliation, framework);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
+        deferred = new DeferredUpdates(updates);
+        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, runs, slots, backfills);
     }
 
     public void on(Turn turn, SchedulerEvent event) {
-        dispatcher.on(turn, event);
+        if (event instanceof SchedulerEvent.Update update) {
+            deferred.add(turn, update.status());
+        } else {
+            dispatcher.on(turn, event);
+        }
     }
 
     public void onIo(Turn turn, IoEvent event) {

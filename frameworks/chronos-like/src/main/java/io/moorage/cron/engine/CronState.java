@@ -48,6 +48,7 @@ public final class CronState {
             new InstanceTracker<>(instance -> instance.run().job());
     private final LaunchQueue<Run> queue = new LaunchQueue<>(Run.ORDER, this::role);
     private final OfferLedgers<Demand> ledgers = new OfferLedgers<>();
+    private final Map<Demand, Integer> waitingByDemand = new HashMap<>();
     private final RoleUse roles = new RoleUse();
     private final SharedParts parts = new SharedParts();
     private final Map<String, String> quarantine = new TreeMap<>();
@@ -117,6 +118,11 @@ public final class CronState {
     /** Those that wait for their launch, in the order in which they were decided. */
     public List<Run> runs(JobName name) {
         return List.copyOf(runs.getOrDefault(name, Map.of()).values());
+    }
+
+    /** Returns the number of waiting runs for each demand. */
+    Map<Demand, Integer> waitingByDemand() {
+        return Collections.unmodifiableMap(waitingByDemand);
     }
 
     int runCount() {
@@ -267,6 +273,7 @@ public final class CronState {
         var siblings = runs.getOrDefault(run.job(), Map.of());
         if (siblings.remove(run.id()) != null) {
             runCount--;
+            countWaiting(job(run.job()), -1);
             backfills.remove(run);
         }
         if (siblings.isEmpty()) {
@@ -386,6 +393,7 @@ public final class CronState {
                 runs.computeIfAbsent(run.job(), name -> new LinkedHashMap<>()).put(run.id(), run);
         if (before == null) {
             runCount++;
+            countWaiting(job(run.job()), 1);
             backfills.add(run);
         } else {
             queue.remove(before);
@@ -431,7 +439,16 @@ public final class CronState {
         return before;
     }
 
+    private void countWaiting(Optional<Job> job, int change) {
+        if (job.isPresent() && change != 0) {
+            waitingByDemand.merge(job.get().definition().demand(), change, (a, b) -> a + b == 0 ? null : a + b);
+        }
+    }
+
     private void relate(Optional<Job> before, Optional<Job> after) {
+        int waiting = before.or(() -> after).map(job -> runs(job.name()).size()).orElse(0);
+        countWaiting(before, -waiting);
+        countWaiting(after, waiting);
         after.ifPresent(job -> roles.add(job.definition().role()));
         before.ifPresent(job -> roles.remove(job.definition().role()));
         before.ifPresent(job -> job.parents().forEach(parent -> unrelate(parent, job.name())));

@@ -29,10 +29,13 @@ public record Run(
         Origin origin,
         Instant notBefore) {
     /** Those that waited longest first, and those of one {@link Waves.Wave} together. */
-    static final Comparator<Run> ORDER = Comparator.comparing(Run::notBefore)
-            .thenComparing(Run::due)
-            .thenComparing(Run::mark)
-            .thenComparing(Run::job);
+    static final Comparator<Run> ORDER = (a, b) -> {
+        // Written out, because a chain of comparators is not inlined and a burst compares each run dozens of times.
+        int order = a.notBefore.compareTo(b.notBefore);
+        order = order != 0 ? order : a.due.compareTo(b.due);
+        order = order != 0 ? order : a.mark.compareTo(b.mark);
+        return order != 0 ? order : a.job.compareTo(b.job);
+    };
 
     /** The order of one job's runs if they must not overlap. */
     static final Comparator<Run> RETRIES_FIRST =

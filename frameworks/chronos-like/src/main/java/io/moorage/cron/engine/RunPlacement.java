@@ -43,8 +43,10 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
         round = new OfferRound<>(MATCHER, state.ledgers(), this, turn, offers);
     }
 
-    void run(List<Launchable<Run>> wanted) {
+    /** Launches the runs that fit, and returns whether the round reached its limit. */
+    boolean run(List<Launchable<Run>> wanted) {
         round.run(wanted);
+        return round.full();
     }
 
     @Override

@@ -7,10 +7,12 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.Launchable;
+import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ final class Steering implements EventDispatcher.Planner {
     private final Runs runs;
     private final Reconciliation<Instance> reconciliation;
     private final Deadlines deadlines;
+    private final DeferredUpdates deferred;
     private final Backfills backfills;
     private final Notifications notifications;
     private final OfferDemand demand;
@@ -35,7 +38,9 @@ final class Steering implements EventDispatcher.Planner {
             Runs runs,
             Attempts attempts,
             Reconciliation<Instance> reconciliation,
+            DeferredUpdates deferred,
             FrameworkInfo framework) {
+        this.deferred = deferred;
         this.state = state;
         this.slots = slots;
         this.runs = runs;
@@ -60,27 +65,33 @@ final class Steering implements EventDispatcher.Planner {
     public void offered(Turn turn, List<Offer> offers) {
         var queue = state.queue();
         queue.ripen(turn.now());
+        var wanted = state.outdatedRuns().isEmpty() ? candidates(turn) : List.<Launchable<Run>>of();
+        boolean full = new RunPlacement(state, turn, offers).run(wanted);
+        deferred.roundEnded(turn, full, queue.nobodyReady());
+    }
+
+    /** Returns the first ready runs of each demand, as many as one round can launch, and opens their ledgers. */
+    private List<Launchable<Run>> candidates(Turn turn) {
+        var room = new HashMap<>(state.waitingByDemand());
+        room.replaceAll((kind, count) -> Math.min(count, OfferRound.LAUNCHES_MAX));
         var wanted = new ArrayList<Launchable<Run>>();
         var demands = new HashSet<Demand>();
-        Optional<Demand> last = Optional.empty();
-        for (var ready : queue.ready()) {
-            var demand =
-                    state.job(ready.key().job()).map(job -> job.definition().demand());
-            // Runs whose job cannot be read are left alone.
-            if (demand.isPresent() && state.outdatedRuns().isEmpty()) {
-                wanted.add(ready);
-                if (!demand.equals(last)) { // most are alike, and there may be many
-                    demands.add(demand.get());
-                    last = demand;
-                }
+        for (var ready = state.queue().readyKeys().iterator(); !room.isEmpty() && ready.hasNext(); ) {
+            var run = ready.next();
+            var kind = state.job(run.job()).orElseThrow().definition().demand();
+            if (room.containsKey(kind)) {
+                room.computeIfPresent(kind, (same, count) -> count == 1 ? null : count - 1);
+                wanted.add(new Launchable<>(run, 1));
+                demands.add(kind);
             }
         }
         state.ledgers().closeOthers(demands);
-        demands.forEach(demand -> state.ledgers().open(demand, turn.now()));
-        new RunPlacement(state, turn, offers).run(wanted);
+        demands.forEach(kind -> state.ledgers().open(kind, turn.now()));
+        return wanted;
     }
 
     void settle(Turn turn) {
+        deferred.settle(turn);
         reconciliation.settle(turn);
         runs.cancelOutdated();
         if (state.outdatedRuns().isEmpty()) {
@@ -105,6 +116,7 @@ final class Steering implements EventDispatcher.Planner {
                         slots.first(),
                         state.queue().nextReady(),
                         deadlines.first(),
+                        deferred.wakeAt(turn),
                         demand.nextRevival(),
                         state.lateness().first(),
                         state.outbox().wakeAt())
