@@ -200,7 +200,7 @@ export interface Job extends Requested {
 
 export interface Batch {
   id: string;
-  state: 'waiting' | 'running' | 'succeeded' | 'failed' | 'removing';
+  state: 'waiting' | 'running' | 'succeeded' | 'failed' | 'skipped' | 'removing';
   tasks: number;
   waiting: number;
   live: number;
@@ -210,6 +210,19 @@ export interface Batch {
   endedAt?: string;
   tasksPerSecond?: number;
   secondsLeft?: number;
+  skipped?: number;
+  /** Present in a workflow. */
+  steps?: BatchStep[];
+  /** Present in a step. */
+  workflow?: string;
+}
+
+export interface BatchStep extends Batch {
+  name: string;
+  after?: string[];
+  afterFailure?: string[];
+  afterAlways?: string[];
+  outputs?: string[];
 }
 
 /** One batch, with more than its line has. */
@@ -222,7 +235,8 @@ export interface WholeBatch extends Batch {
 /** What became of one task of a batch. */
 export interface Result {
   index: number;
-  state: 'waiting' | 'live' | 'succeeded' | 'failed';
+  state: 'waiting' | 'live' | 'succeeded' | 'failed' | 'skipped';
+  parameters?: Record<string, string>;
   exitCode?: number;
   signal?: number;
   sentence?: string;
@@ -396,5 +410,6 @@ async function setDisabled(name: string, disabled: boolean): Promise<unknown> {
 
 export const batchActions = {
   retry: (id: string) => call('POST', `${batchPath(id)}/retry`, { failed: true }),
+  retryFrom: (id: string, from: string) => call('POST', `${batchPath(id)}/retry`, { from }),
   cancel: (id: string) => call('DELETE', batchPath(id)),
 };

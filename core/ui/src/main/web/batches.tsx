@@ -1,7 +1,7 @@
 /** The jobs of the batch framework: how far each is, what failed, and what can be done about it. */
 import { useState } from 'preact/hooks';
 import { lasting, moment, whole } from './amounts';
-import { type Batch, type Result, type WholeBatch, batchActions, batchPath } from './api';
+import { type Batch, type BatchStep, type Result, type WholeBatch, batchActions, batchPath } from './api';
 import { Explain } from './explain';
 import { useAnswer } from './live';
 import { Badge, type Deed, Moment, Outcome, Table, type Tone, confirm, useDeed, useNow } from './pieces';
@@ -13,7 +13,7 @@ const RESULTS_MAX = 100;
 
 const TONES: Record<string, Tone> = { succeeded: 'good', failed: 'bad', running: 'busy', live: 'busy' };
 
-const ended = (batch: Batch): number => batch.succeeded + batch.failed;
+const ended = (batch: Batch): number => batch.succeeded + batch.failed + (batch.skipped ?? 0);
 
 /** Words beside colours: what the bar shows is said below it. */
 function Progress({ batch }: { batch: Batch }) {
@@ -22,6 +22,7 @@ function Progress({ batch }: { batch: Batch }) {
   const parts = [
     said,
     batch.failed > 0 ? `${whole(batch.failed)} failed` : '',
+    batch.skipped ? `${whole(batch.skipped)} skipped` : '',
     batch.live > 0 ? `${whole(batch.live)} active` : '',
     batch.secondsLeft === undefined ? '' : `about ${lasting(batch.secondsLeft)} left`,
   ];
@@ -63,7 +64,7 @@ function Steering({ batch, deed }: { batch: Batch; deed: Deed }) {
       <button
         type="button"
         class="danger"
-        disabled={deed.busy || batch.state === 'removing'}
+        disabled={deed.busy || batch.state === 'removing' || batch.workflow !== undefined}
         aria-label={`${verb} ${batch.id}`}
         onClick={() =>
           confirm({
@@ -135,6 +136,7 @@ export function BatchPage({ id }: { id: string }) {
       <div class="row">
         <h1>{batch.id}</h1>
         <Badge word={batch.state} tone={TONES[batch.state] ?? 'calm'} />
+        {batch.workflow && <a href={`#/batches/${encodeURIComponent(batch.workflow)}`}>Workflow {batch.workflow}</a>}
       </div>
       <div class="card" data-testid="progress">
         <Progress batch={batch} />
@@ -153,14 +155,59 @@ export function BatchPage({ id }: { id: string }) {
         <Explain plugin="batch" id={batch.id} />
       </div>
       <Outcome deed={deed} />
-      <h2>Tasks</h2>
-      <Results batch={batch} />
+      <h2>{batch.steps ? 'Steps' : 'Tasks'}</h2>
+      {batch.steps ? <Steps id={batch.id} steps={batch.steps} deed={deed} /> : <Results key={batch.id} batch={batch} />}
       <h2>Definition</h2>
-      <p>Per task: {allResources(batch.definition)}</p>
+      {!batch.steps && <p>Per task: {allResources(batch.definition)}</p>}
       <pre class="card" data-testid="definition">
         {JSON.stringify(batch.definition, null, 2)}
       </pre>
     </>
+  );
+}
+
+const condition = (step: BatchStep): string =>
+  [
+    step.after && `${step.after.join(' and ')} succeeded`,
+    step.afterFailure && `${step.afterFailure.join(' or ')} failed`,
+    step.afterAlways && `${step.afterAlways.join(' and ')} finished`,
+  ]
+    .filter((part) => part)
+    .join('; ');
+
+function Steps({ id, steps, deed }: { id: string; steps: BatchStep[]; deed: Deed }) {
+  const rerun = (step: string) =>
+    confirm({
+      title: `Rerun from ${step}?`,
+      text: 'This step and all steps that depend on it will run again.',
+      yes: 'Rerun steps',
+      then: () => deed.run(`Rerun from ${step}`, () => batchActions.retryFrom(id, step)),
+    });
+  return (
+    <Table title="Steps of this workflow" head={['Step', 'State', 'Progress', 'Runs after', 'Outputs', 'Actions']}>
+      {steps.map((step) => (
+        <tr key={step.id}>
+          <th scope="row">
+            <a href={`#/batches/${encodeURIComponent(step.id)}`}>{step.name}</a>
+          </th>
+          <td>
+            <Badge word={step.state} tone={TONES[step.state] ?? 'calm'} />
+          </td>
+          <td class="progress">
+            <Progress batch={step} />
+          </td>
+          <td>{condition(step)}</td>
+          <td>{step.outputs?.join(', ')}</td>
+          <td>
+            {(step.state === 'succeeded' || step.state === 'failed') && (
+              <button type="button" disabled={deed.busy} aria-label={`Rerun from ${step.name}`} onClick={() => rerun(step.name)}>
+                Rerun
+              </button>
+            )}
+          </td>
+        </tr>
+      ))}
+    </Table>
   );
 }
 
@@ -191,7 +238,10 @@ function Results({ batch }: { batch: WholeBatch }) {
       <Table title="Tasks of this batch" head={['Index', 'State', 'Result', 'Attempts', 'Output']}>
         {(value?.results ?? []).map((result) => (
           <tr key={result.index} class={result.taskId !== undefined && result.taskId === chosen?.taskId ? 'chosen' : ''}>
-            <th scope="row">{result.index}</th>
+            <th scope="row">
+              {result.index}
+              <span class="dim">{Object.entries(result.parameters ?? {}).map(([name, text]) => ` ${name}=${text}`)}</span>
+            </th>
             <td>
               <Badge word={result.state === 'live' ? 'active' : result.state} tone={TONES[result.state] ?? 'calm'} />
             </td>

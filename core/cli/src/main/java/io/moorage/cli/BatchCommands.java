@@ -17,8 +17,10 @@ record BatchCommands(Verb verb, MasterClient master, Job job) implements Workloa
     public void describe() {
         verb.answer(job.json());
         job.lines().forEach(verb::say);
-        verb.say("Resources per task: "
-                + TaskResources.of(job.json().path("definition")).summary());
+        if (job.steps().isEmpty()) {
+            verb.say("Resources per task: "
+                    + TaskResources.of(job.json().path("definition")).summary());
+        }
     }
 
     @Override

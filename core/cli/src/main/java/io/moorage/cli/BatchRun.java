@@ -52,16 +52,23 @@ final class BatchRun implements Submission {
     @Override
     public JsonNode preview() {
         Answer answer = dryRun();
-        never = Cluster.read(master).neverFits(answer.json().path("definition"));
         var job = new Job(answer.json());
+        never = whyNeverFits(master, job);
         var json = Json.object().put("id", job.id()).put("tasks", job.tasks()).put("fits", never.isEmpty());
         never.ifPresent(why -> json.put("whyNot", why));
 
         verb.say("+ %s".formatted(job.id()));
-        verb.say("Would run %s, at most %d at a time."
-                .formatted(
-                        Words.count(job.tasks(), "task"),
-                        job.json().at("/definition/concurrency").asInt()));
+        if (job.steps().isEmpty()) {
+            verb.say("Would run %s, at most %d at a time."
+                    .formatted(
+                            Words.count(job.tasks(), "task"),
+                            job.json().at("/definition/concurrency").asInt()));
+        } else {
+            verb.say("Would run up to %s in %s."
+                    .formatted(
+                            Words.count(job.tasks(), "task"),
+                            Words.count(job.steps().size(), "step")));
+        }
         never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
         return json;
     }
@@ -76,7 +83,7 @@ final class BatchRun implements Submission {
     @Override
     public JsonNode await() {
         var job = new Job(response);
-        never = Cluster.read(master).neverFits(response.path("definition"));
+        never = whyNeverFits(master, job);
         if (never.isPresent()) {
             throw FailedException.refused(
                     "The tasks of '%s' cannot be placed on any agent.".formatted(job.id()),
@@ -89,6 +96,19 @@ final class BatchRun implements Submission {
             return response;
         }
         return report(verb, new Progress(batches, verb::say).until(job.id(), options.timeout()));
+    }
+
+    /** Returns why a task of the job, or of one of its steps, is too large for every agent. */
+    static Optional<String> whyNeverFits(MasterClient master, Job job) {
+        var cluster = Cluster.read(master);
+        return job.definitions().stream()
+                .flatMap(step -> cluster
+                        .neverFits(step)
+                        .map(why -> step.has("name")
+                                ? "Step '%s': %s".formatted(step.path("name").asText(), why)
+                                : why)
+                        .stream())
+                .findFirst();
     }
 
     private Answer dryRun() {
@@ -126,16 +146,20 @@ final class BatchRun implements Submission {
 
     private static JsonNode report(Verb verb, Job job) {
         if (job.failed() > 0) {
+            var failed = job.steps().stream()
+                    .filter(step -> step.failed() > 0)
+                    .findFirst()
+                    .orElse(job);
             throw FailedException.refused(
                     "%d of %s in '%s' failed.".formatted(job.failed(), Words.count(job.tasks(), "task"), job.id()),
                     job.lastFailures().isEmpty()
                             ? "Run 'moor batch results %s --failed' for details.".formatted(job.id())
                             : String.join("\n", job.lastFailures()),
                     "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
-                            .formatted(job.id(), job.id(), job.id()));
+                            .formatted(job.id(), failed.id(), job.id()));
         }
 
-        verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.tasks(), "task")));
+        verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.succeeded(), "task")));
         return job.json();
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.TaskFiles;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.batch.Job;
 import io.moorage.cli.client.ExitCode;
@@ -10,8 +11,11 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,11 +25,13 @@ import picocli.CommandLine.Parameters;
         description = "Manage batch jobs; submit one with 'moor run FILE'.",
         footer = {
             "",
+            "run -- COMMAND          run one command and stream its output; see 'moor batch run --help'",
             "list                    list all jobs and their progress",
             "status ID               show progress, time remaining, reasons for waiting and recent failures",
             "results ID              show each task's result; --failed shows only failures",
-            "retry ID                rerun failed tasks, or the finished tasks in --indices RANGE",
+            "retry ID                rerun failed tasks, the finished tasks in --indices RANGE, or a workflow --from STEP",
             "logs ID INDEX           print a task's stdout (or --stderr) while its sandbox exists",
+            "outputs ID INDEX        write the declared outputs of a step's task to stdout, as a tar archive",
             "cancel ID               kill running tasks and delete the job"
         })
 final class BatchVerb extends AskingVerb {
@@ -35,13 +41,14 @@ final class BatchVerb extends AskingVerb {
         results,
         retry,
         logs,
+        outputs,
         cancel
     }
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "job name")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "a job, a workflow or WORKFLOW--STEP")
     private Optional<String> id = Optional.empty();
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "INDEX", description = "task index")
@@ -55,6 +62,12 @@ final class BatchVerb extends AskingVerb {
             paramLabel = "RANGE",
             description = "which tasks to retry, such as 7, 0-99 or 10-100:5")
     private Optional<String> indices = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "STEP",
+            description = "retry a workflow from this step, even if it succeeded")
+    private Optional<String> from = Optional.empty();
 
     @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
@@ -71,7 +84,8 @@ final class BatchVerb extends AskingVerb {
             case status -> status(batches.job(id()));
             case results -> results(batches);
             case retry -> retry(batches);
-            case logs -> logs(batches);
+            case logs -> copy(batches, stderr ? "stderr" : "stdout");
+            case outputs -> copy(batches, TaskFiles.ARCHIVE);
             case cancel -> cancel(batches);
         };
     }
@@ -88,15 +102,7 @@ final class BatchVerb extends AskingVerb {
 
     /** Also what {@code ps} shows. */
     static Table table(List<Job> jobs) {
-        var table = new Table("BATCH", "STATE", "DONE", "FAILED", "ACTIVE", "LEFT");
-        jobs.forEach(job -> table.row(
-                job.id(),
-                job.state(),
-                "%d/%d".formatted(job.ended(), job.tasks()),
-                Integer.toString(job.failed()),
-                Integer.toString(job.live()),
-                job.left()));
-        return table;
+        return Job.table("BATCH", jobs);
     }
 
     private ExitCode status(Job job) {
@@ -108,17 +114,36 @@ final class BatchVerb extends AskingVerb {
     private ExitCode results(Batches batches) {
         batches.results(id(), failed ? Optional.of("failed") : Optional.empty(), page -> {
             page.forEach(this::answerLine);
-            var table = new Table("INDEX", "STATE", "EXIT", "ATTEMPTS", "TASK", "AGENT");
-            page.forEach(result -> table.row(
-                    result.path("index").asText(),
-                    result.path("state").asText(),
-                    exit(result),
-                    result.path("tries").asText(),
-                    result.path("taskId").asText(),
-                    result.path("agentId").asText()));
+            var table = resultTable(page);
             say((Object) (table.isEmpty() ? "None.\n" : table));
         });
         return ExitCode.OK;
+    }
+
+    private static Table resultTable(List<JsonNode> page) {
+        var columns = new LinkedHashMap<String, Function<JsonNode, String>>();
+        if (page.stream().anyMatch(result -> result.has("step"))) {
+            columns.put("STEP", result -> result.path("step").asText());
+        }
+        columns.put("INDEX", result -> result.path("index").asText());
+        columns.put("STATE", result -> result.path("state").asText());
+        columns.put("EXIT", BatchVerb::exit);
+        columns.put("ATTEMPTS", result -> result.path("tries").asText());
+        columns.put("TASK", result -> result.path("taskId").asText());
+        columns.put("AGENT", result -> result.path("agentId").asText());
+        if (page.stream().anyMatch(result -> result.has("parameters"))) {
+            columns.put(
+                    "PARAMETERS",
+                    result -> result.path("parameters")
+                            .propertyStream()
+                            .map(entry ->
+                                    entry.getKey() + "=" + entry.getValue().asText())
+                            .collect(Collectors.joining(" ")));
+        }
+        var table = new Table(columns.keySet().toArray(String[]::new));
+        page.forEach(result -> table.row(
+                columns.values().stream().map(cell -> cell.apply(result)).toArray(String[]::new)));
+        return table;
     }
 
     private static String exit(JsonNode result) {
@@ -131,31 +156,36 @@ final class BatchVerb extends AskingVerb {
     }
 
     private ExitCode retry(Batches batches) {
-        if (failed && indices.isPresent()) {
+        var which = Json.object();
+        indices.ifPresent(range -> which.put("indices", range));
+        from.ifPresent(step -> which.put("from", step));
+        if (failed || which.isEmpty()) {
+            which.put("failed", true);
+        }
+        if (which.size() > 1) {
             throw FailedException.usage(
                     "Invalid arguments for 'moor batch retry'.",
-                    "--failed and --indices are mutually exclusive.",
+                    "--from, --failed and --indices are mutually exclusive.",
                     "Pass only one of them.");
         }
-        var which = Json.object();
-        indices.ifPresentOrElse(range -> which.put("indices", range), () -> which.put("failed", true));
+
         int retried = batches.retry(id(), which);
         answer(Json.object().put("id", id()).put("retried", retried));
         say(retried == 0 ? "No tasks to retry." : "Retrying %s of %s.".formatted(Words.count(retried, "task"), id()));
         return ExitCode.OK;
     }
 
-    private ExitCode logs(Batches batches) {
+    private ExitCode copy(Batches batches, String file) {
         int wanted = index.orElseThrow(() -> FailedException.usage(
-                "'moor batch logs' requires a task index.",
-                "Logs are shown for one task at a time.",
+                "'moor batch %s' requires a task index.".formatted(action),
+                "Files are read for one task at a time.",
                 "List the tasks with 'moor batch results %s'.".formatted(id())));
         JsonNode result = batches.result(id(), wanted);
         var agent = result.has("agentId") ? Optional.of(result.path("agentId").asText()) : Optional.<String>empty();
         var sandbox = new Sandbox(
                 master(), batches.frameworkId(), result.path("taskId").asText(), agent);
         try {
-            sandbox.copy(stderr ? "stderr" : "stdout", surroundings().out());
+            sandbox.copy(file, surroundings().out());
         } catch (IOException over) {
             throw FailedException.refused(
                     "The log stream of '%s' was interrupted.".formatted(sandbox.taskId()),

@@ -4,6 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.ConfigFile;
 import io.moorage.cli.mesos.MesosArguments;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Option;
         })
 public final class Moor {
     private static final int USAGE_WIDTH = 120;
+    private static final String BATCH_RUN = "batch run";
 
     /** In the order of the help. */
     private static final Map<String, Function<Surroundings, Object>> VERBS = verbs();
@@ -63,6 +65,11 @@ public final class Moor {
         String[] args = given.length > 0 && MESOS_VERBS.contains(given[0])
                 ? MesosArguments.translate(surroundings, given)
                 : given;
+        if (args.length > 1 && args[0].equals("batch") && args[1].equals("run")) {
+            // It has its own options, whereas the other actions of 'batch' are positional arguments.
+            args = Arrays.copyOfRange(args, 1, args.length);
+            args[0] = BATCH_RUN;
+        }
         CommandLine line = commandLine(surroundings.withArguments(args), args);
         return line.execute(args.length == 0 ? new String[] {"help"} : args);
     }
@@ -82,7 +89,8 @@ public final class Moor {
             VERBS.forEach((name, make) -> line.addSubcommand(name, make.apply(surroundings)));
         }
         line.setUsageHelpWidth(USAGE_WIDTH);
-        line.setExpandAtFiles(!asked.equals("exec")); // In "curl -d @file", the file is the task's.
+        // In "curl -d @file", the file is the task's.
+        line.setExpandAtFiles(!asked.equals("exec") && !asked.equals(BATCH_RUN));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOut(new java.io.PrintWriter(surroundings.out(), true));
         line.setErr(new java.io.PrintWriter(surroundings.err(), true));
@@ -136,6 +144,7 @@ public final class Moor {
         verbs.put("explain", ExplainVerb::new);
         verbs.put("jobs", JobsVerb::new);
         verbs.put("batch", BatchVerb::new);
+        verbs.put(BATCH_RUN, BatchRunVerb::new);
         verbs.put("events", EventsVerb::new);
         verbs.put("plugin", PluginVerb::new);
         verbs.put("frameworks", FrameworksVerb::new);

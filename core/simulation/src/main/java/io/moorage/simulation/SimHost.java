@@ -29,6 +29,7 @@ public final class SimHost {
     private boolean changed;
     private Set<String> volumes = new TreeSet<>();
     private Optional<ContainerListener> listener = Optional.empty();
+    private Function<ContainerConfig, Optional<String>> launchFailure = config -> Optional.empty();
     private boolean skipsTokenSearch;
     private int boots = 1;
     private long nextPid = 100;
@@ -126,9 +127,19 @@ public final class SimHost {
         listener = Optional.empty();
     }
 
+    /** Fails each launch for which the function returns a message, as a failed fetch does. */
+    public void failLaunches(Function<ContainerConfig, Optional<String>> failure) {
+        launchFailure = failure;
+    }
+
     void launch(ContainerConfig config) {
         var id = config.containerId().value();
         if (processes.containsKey(id)) {
+            return;
+        }
+        var failure = launchFailure.apply(config);
+        if (failure.isPresent()) {
+            tell(new ContainerEvent.Failed(config.containerId(), failure.get()));
             return;
         }
         var process = new Kept(config, nextPid++);

@@ -178,6 +178,31 @@ class JobsAndBatchesTest extends PageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldRerunAWorkflowFromAStep() throws IOException {
+        // given
+        up.post("/moorage/v1/batch", """
+                {"id":"flow","command":"true","cpus":0.05,"mem":16,"steps":[{"name":"build"},
+                 {"name":"test","after":["build"],"matrix":{"JDK":[21]}},{"name":"alert","afterFailure":["test"]}]}""");
+        page.navigate(up.url() + "/#/batches/flow");
+        assertThat(row("test failed")).containsText("skipped");
+        var before = taskIds("flow");
+
+        // when
+        button("Rerun from test").click();
+        button("Rerun steps").click();
+
+        // then
+        up.await(
+                "the step has run again",
+                () -> !taskIds("flow").equals(before) && batch("flow").has("endedAt"));
+        assertThat(taskIds("flow").getFirst()).isEqualTo(before.getFirst());
+        link("test").click();
+        assertThat(row("JDK=21")).containsText("succeeded");
+    }
+
+    @Test
     void shouldCancelABatch() throws IOException {
         // given
         createBatch("endless", 3, "echo begun; sleep 3600");

@@ -13,9 +13,11 @@ import io.moorage.batch.http.BatchKind;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.Admission;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
@@ -51,9 +53,12 @@ final class BatchScheduler extends TurnScheduler {
 
     @Override
     protected Optional<JsonNode> waiting(Turn turn, String id) {
-        return engine.state()
-                .job(turn.caller(), id)
-                .map(job -> engine.waitingWork(job).toJson());
+        // A workflow is explained by its first step that waits for offers.
+        return engine.state().members(id).stream()
+                .filter(job -> turn.caller().owns(job.definition().role()))
+                .map(engine::waitingWork)
+                .min(Comparator.comparing(work -> work.waiting() == 0))
+                .map(WaitingWork::toJson);
     }
 
     @Override

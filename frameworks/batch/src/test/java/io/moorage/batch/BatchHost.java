@@ -96,6 +96,18 @@ final class BatchHost {
         return host.request(method, PATH + path, body);
     }
 
+    void submit(String definition) {
+        var response = request("POST", "", definition);
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);
+    }
+
+    /** Launches what fits, and returns the job of each live task. */
+    List<String> start() {
+        offer();
+        host.progress();
+        return live().stream().map(BatchTask::job).toList();
+    }
+
     JsonNode get(String path) {
         return host.get(PATH + path);
     }

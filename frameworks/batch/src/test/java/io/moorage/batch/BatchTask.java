@@ -33,6 +33,10 @@ record BatchTask(SimTask task) {
         return task.live();
     }
 
+    String variable(String name) {
+        return info().command().environment().get(name);
+    }
+
     String job() {
         return part(0);
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ class RandomWalkTest {
     private static final int SEEDS = Boolean.getBoolean("moorage.test.full") ? 20 : 4;
     private static final int AGENTS = 4;
 
+    private final Map<TaskId, Instant> deadlines = new HashMap<>();
+
     static LongStream seeds() {
         return LongStream.rangeClosed(1, SEEDS);
     }
@@ -43,6 +47,7 @@ class RandomWalkTest {
         // when
         for (int step = 0; step < STEPS; step++) {
             step(host, random);
+            enforceTimeLimits(host);
             checkConcurrency(host, seed, step);
         }
         host.world().agentIds().stream().filter(id -> !host.world().up(id)).forEach(host::agentUp);
@@ -54,6 +59,24 @@ class RandomWalkTest {
             checkResults(host, job, seed);
         }
         assertThat(host.world().unacknowledgedCount()).as("seed %d", seed).isZero();
+    }
+
+    /** Plays the agents that are cut off, which kill their tasks at the time limit by themselves. */
+    private void enforceTimeLimits(BatchHost host) {
+        var world = host.world();
+        for (var task : host.live()) {
+            // A step can launch a task and then advance the clock by one offer.
+            var deadline = deadlines.computeIfAbsent(
+                    task.id(),
+                    id -> task.info()
+                            .maxCompletionTime()
+                            .map(world.now().minusMillis(30)::plus)
+                            .orElse(Instant.MAX));
+            if (world.now().isAfter(deadline)
+                    && !world.up(task.info().agentId())) {
+                host.end(task, TaskState.TASK_KILLED, Optional.empty());
+            }
+        }
     }
 
     private static void step(BatchHost host, Random random) {

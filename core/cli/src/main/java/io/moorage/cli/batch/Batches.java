@@ -92,8 +92,20 @@ public final class Batches {
         }
     }
 
+    /** Returns the state of the task with this index, or else of the next one. */
+    public JsonNode resultFrom(String id, int index) {
+        return results(id, "&limit=1&from=" + index).path("results").path(0);
+    }
+
     public JsonNode result(String id, int index) {
-        JsonNode result = results(id, "&limit=1&from=" + index).path("results").path(0);
+        JsonNode result = resultFrom(id, index);
+        if (result.has("step") && !job(id).steps().isEmpty()) {
+            throw FailedException.usage(
+                    "Cannot select a task of '%s'.".formatted(id),
+                    "It is a workflow.",
+                    "Name one of its steps, such as '%s--%s'."
+                            .formatted(id, result.path("step").asText()));
+        }
         if (result.path("index").asInt(-1) != index || !result.has("taskId")) {
             throw FailedException.refused(
                     "No logs for task %d of batch job '%s'.".formatted(index, id),

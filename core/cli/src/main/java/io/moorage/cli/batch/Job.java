@@ -1,7 +1,9 @@
 package io.moorage.cli.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +36,26 @@ public record Job(JsonNode json) {
     }
 
     public int ended() {
-        return succeeded() + failed();
+        return succeeded() + failed() + json.path("skipped").asInt();
+    }
+
+    /** Returns the steps of a workflow, or nothing for a job. */
+    public List<Job> steps() {
+        return Json.elements(json.path("steps")).stream().map(Job::new).toList();
+    }
+
+    /** Returns the definition of each step, or else the job's own. */
+    public List<JsonNode> definitions() {
+        var definition = json.path("definition");
+        if (!definition.has("steps")) {
+            return List.of(definition);
+        }
+        var steps = new ArrayList<JsonNode>();
+        for (var step : definition.path("steps")) {
+            steps.add(step.<ObjectNode>deepCopy()
+                    .put("role", definition.path("role").asText("*")));
+        }
+        return steps;
     }
 
     /** Whether nothing of it waits or runs. */
@@ -57,7 +78,17 @@ public record Job(JsonNode json) {
         if (failed() > 0) {
             text.append(", %d failed".formatted(failed()));
         }
+        if (json.path("skipped").asInt() > 0) {
+            text.append(", %d skipped".formatted(json.path("skipped").asInt()));
+        }
         text.append(", %d active".formatted(live()));
+        var active = steps().stream()
+                .filter(step -> step.live() > 0)
+                .map(step -> step.json.path("name").asText())
+                .toList();
+        if (!active.isEmpty()) {
+            text.append(" in ").append(String.join(", ", active));
+        }
         if (json.path("tasksPerSecond").asDouble() > 0) {
             text.append(", %s per second"
                     .formatted(Words.number(json.path("tasksPerSecond").asDouble())));
@@ -69,11 +100,27 @@ public record Job(JsonNode json) {
     public List<String> lines() {
         var lines = new ArrayList<>(List.of("%s: %s".formatted(id(), state()), "  " + progress()));
         why().forEach(why -> lines.add("  " + why));
+        if (!steps().isEmpty()) {
+            lines.addAll(table("STEP", steps()).toString().lines().toList());
+        }
         if (!lastFailures().isEmpty()) {
             lines.add("Recent failures:");
             lastFailures().forEach(failure -> lines.add("  " + failure));
         }
         return lines;
+    }
+
+    /** Returns one row for each job. */
+    public static Table table(String title, List<Job> jobs) {
+        var table = new Table(title, "STATE", "DONE", "FAILED", "ACTIVE", "LEFT");
+        jobs.forEach(job -> table.row(
+                job.id(),
+                job.state(),
+                "%d/%d".formatted(job.ended(), job.tasks()),
+                Integer.toString(job.failed()),
+                Integer.toString(job.live()),
+                job.left()));
+        return table;
     }
 
     public List<String> why() {

@@ -37,6 +37,7 @@ public final class Progress {
     public Job until(String id, Duration patience) {
         long began = System.nanoTime();
         long idleSince = began;
+        int ended = 0;
         var pause = LOOK_FIRST;
         saidAt = began;
         var outage = new Outage(batches.master(), patience, say);
@@ -46,7 +47,8 @@ public final class Progress {
                 return job;
             }
             long now = System.nanoTime();
-            if (job.live() > 0) {
+            if (job.live() > 0 || job.ended() != ended) {
+                ended = job.ended();
                 idleSince = now;
             } else if (now - idleSince > patience.toNanos()) {
                 throw stuck(job, patience);

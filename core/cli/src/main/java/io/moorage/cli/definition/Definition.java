@@ -28,7 +28,8 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
             if (json.path("kind").isTextual()) {
                 return named(json.get("kind").asText());
             }
-            if (json.has("array") || (json.has("tasks") && !isExportedApp(json))) {
+            if (Stream.of("array", "matrix", "steps").anyMatch(json::has)
+                    || (json.has("tasks") && !isExportedApp(json))) {
                 return BATCH;
             }
             return isTriggered(json) || (json.has("name") && json.has("command") && !json.has("id")) ? CRON : SERVICE;

@@ -77,10 +77,10 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
                 case "boolean" -> plain.toBoolean();
                 default -> plain.asText().matches("true|false") ? plain.toBoolean() : plain.toNumber();
             };
-        } else if (kind == Definition.Kind.CRON
+        } else if ((kind == Definition.Kind.CRON || prefix.contains("matrix."))
                 && value.isNumber()
                 && type.asText().equals("text")) {
-            // The Chronos API accepts a number here, but would shorten 1.10 to 1.1.
+            // The API accepts a number here, but would shorten 1.10 to 1.1.
             return TextNode.valueOf(value.asText());
         }
         return value;
@@ -88,7 +88,11 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
 
     private static JsonNode load() {
         try (var in = Objects.requireNonNull(FieldCatalog.class.getResourceAsStream("fields.json"))) {
-            return Json.read(UserText.read(in));
+            var fields = Json.read(UserText.read(in));
+            // A workflow's step also has the fields of a job.
+            fields.withObject("/batch/steps")
+                    .setAll(fields.withObject("/batch").deepCopy().remove(List.of("kind", "steps")));
+            return fields;
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }

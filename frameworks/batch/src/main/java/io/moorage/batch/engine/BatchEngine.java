@@ -20,6 +20,7 @@ public final class BatchEngine {
     private final Reconciliation<LiveTask> reconciliation;
     private final EventDispatcher<LiveTask> dispatcher;
     private final Steering steering;
+    private final JobQueue queue;
     private final Commands commands;
 
     /** @param framework as it subscribes */
@@ -27,13 +28,15 @@ public final class BatchEngine {
         this.state = state;
         var facts = new TaskFacts(state);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
-        steering = new Steering(state, reconciliation, framework);
+        queue = new JobQueue(state, framework);
+        steering = new Steering(state, reconciliation, queue);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, reconciliation);
     }
 
     public void on(Turn turn, SchedulerEvent event) {
+        queue.on(turn, event);
         dispatcher.on(turn, event);
     }
 
@@ -63,16 +66,16 @@ public final class BatchEngine {
         return new WaitingWork(
                 job.id(),
                 frameworkId(),
-                job.waiting(),
+                job.readiness() == Workflow.Readiness.READY ? job.waiting() : 0,
                 job.definition().claim(),
                 job.definition().spec().sizes(),
-                steering.ledger(job),
+                queue.ledger(job),
                 refusals(job),
                 job.definition().spec().secrets().names());
     }
 
     /** Why the agents whose offers were looked at last did not do. */
     public List<String> refusals(Job job) {
-        return steering.refusals(job);
+        return queue.rejections(job);
     }
 }

@@ -6,6 +6,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.state.StateWriter;
@@ -33,8 +34,8 @@ import java.util.stream.Stream;
 public final class BatchState {
     private final SortedMap<String, Job> jobs = new TreeMap<>();
     private final InstanceTracker<String, LiveTask> live = new InstanceTracker<>(LiveTask::jobId);
-    private final TreeSet<Deadline> deadlines = new TreeSet<>(
-            Comparator.comparing(Deadline::at).thenComparing(d -> d.taskId().value()));
+    private final Map<String, Workflow> workflows = new TreeMap<>();
+    private final Alarms<TaskId> deadlines = new Alarms<>();
     private final SortedMap<String, String> setAside = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
@@ -45,9 +46,6 @@ public final class BatchState {
     private Optional<ClusterId> restoredCluster = Optional.empty();
 
     private record ChunkName(String jobId, int number) {}
-
-    /** When a try has taken as long as it may. */
-    record Deadline(Instant at, TaskId taskId) {}
 
     // ---- what is asked
 
@@ -66,6 +64,21 @@ public final class BatchState {
 
     public Optional<Job> job(Requester caller, String id) {
         return job(id).filter(job -> caller.owns(job.definition().role()));
+    }
+
+    public Optional<Workflow> workflow(String id) {
+        return Optional.ofNullable(workflows.get(id));
+    }
+
+    public Optional<Workflow> workflowOf(Job job) {
+        return job.definition().step().map(step -> workflows.get(step.workflow()));
+    }
+
+    /** Returns the steps of the workflow with this ID, or else the job with it, or nothing. */
+    public List<Job> members(String id) {
+        return workflow(id)
+                .map(Workflow::steps)
+                .orElseGet(() -> job(id).stream().toList());
     }
 
     /** Of the jobs that it is to run after, those that have not succeeded. One that is forgotten had: see {@link #waitingFor}. */
@@ -106,9 +119,7 @@ public final class BatchState {
     }
 
     Optional<Instant> nextDeadline() {
-        return deadlines.isEmpty()
-                ? Optional.empty()
-                : Optional.of(deadlines.first().at());
+        return deadlines.first();
     }
 
     /** Keys of records that could not be read or belong to a job of which one could not, and why. */
@@ -187,12 +198,17 @@ public final class BatchState {
         touch(job);
     }
 
-    /** What is known of its condition changed; of that only its first start is stored. */
-    void reached(LiveTask task, LiveTask.Condition condition) {
-        var changed = task.in(condition);
+    /** Records a task's condition. Only its first start and the time since which it is unreachable are stored. */
+    void reached(LiveTask task, LiveTask.Condition condition, Instant now) {
+        var changed = task.in(condition, now);
+        var job = jobOf(task);
+        job.replace(changed);
         live.put(changed);
-        jobOf(task).replace(changed);
-        if (changed.started() && !task.started()) {
+        if (changed.unreachable() != task.unreachable()) {
+            deadlines.set(task.taskId(), deadline(job, changed));
+            touch(job);
+        }
+        if (changed.started() != task.started() || !changed.unreachableSince().equals(task.unreachableSince())) {
             writer.put(StateKey.task(task.taskId()), StateCodec.writeTask(changed));
         }
     }
@@ -206,15 +222,15 @@ public final class BatchState {
             changedCourses.add(job.id());
         }
         live.remove(task);
-        deadline(job, task).ifPresent(deadlines::remove);
+        deadlines.set(task.taskId(), Optional.empty());
         writer.delete(StateKey.task(task.taskId()));
         changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(task.ordinal())));
         touch(job);
     }
 
-    /** A task that has ended waits again, as if it had never been tried. */
-    void again(Job job, int ordinal) {
-        job.set(ordinal, Outcome.NONE, 0);
+    /** Replaces the result of a task that is not live; with {@link Outcome#NONE} the task waits again. */
+    void set(Job job, int ordinal, Outcome outcome, int tries) {
+        job.set(ordinal, outcome, tries);
         changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(ordinal)));
         touch(job);
     }
@@ -223,6 +239,12 @@ public final class BatchState {
         job.end(at);
         changedCourses.add(job.id());
         waitingFor(job.id()).forEach(this::touch);
+    }
+
+    /** Applies the current results of a workflow's steps to the steps that depend on them. */
+    void evaluate(Workflow workflow) {
+        workflow.evaluate();
+        workflow.steps().forEach(this::touch);
     }
 
     void remove(Job job) {
@@ -252,8 +274,9 @@ public final class BatchState {
     /** The tasks whose try has taken as long as it may, each once. */
     List<LiveTask> takeExpired(Instant now) {
         var expired = new ArrayList<LiveTask>();
-        while (!deadlines.isEmpty() && !now.isBefore(deadlines.first().at())) {
-            live.find(deadlines.pollFirst().taskId()).ifPresent(expired::add);
+        for (var id = deadlines.due(now); id.isPresent(); id = deadlines.due(now)) {
+            deadlines.set(id.get(), Optional.empty());
+            live.find(id.get()).ifPresent(expired::add);
         }
         return expired;
     }
@@ -262,8 +285,14 @@ public final class BatchState {
         return job.definition().timeoutSeconds().map(task.launchedAt()::plusSeconds);
     }
 
-    private static Optional<Deadline> deadline(Job job, LiveTask task) {
-        return deadlineOf(job, task).map(at -> new Deadline(at, task.taskId()));
+    private static Optional<Instant> deadline(Job job, LiveTask task) {
+        var limit = deadlineOf(job, task);
+        if (!task.unreachable()) {
+            return limit;
+        }
+        var lostAt = task.unreachableSince()
+                .flatMap(since -> job.definition().unreachable().timeout().map(since::plus));
+        return Stream.concat(limit.stream(), lostAt.stream()).min(Comparator.naturalOrder());
     }
 
     void flush(Turn turn) {
@@ -281,6 +310,11 @@ public final class BatchState {
 
     void restore(Job job) {
         jobs.put(job.id(), job);
+        job.definition()
+                .step()
+                .ifPresent(step -> workflows
+                        .computeIfAbsent(step.workflow(), Workflow::new)
+                        .add(job));
         tasks += job.tasks();
         roles.add(job.definition().role());
     }
@@ -293,7 +327,7 @@ public final class BatchState {
 
     private void keep(Job job, LiveTask task) {
         live.put(task);
-        deadline(job, task).ifPresent(deadlines::add);
+        deadlines.set(task.taskId(), deadline(job, task));
     }
 
     void setAside(String key, String why) {
@@ -303,16 +337,23 @@ public final class BatchState {
     void forget(String jobId) {
         var job = jobs.remove(jobId);
         if (job != null) {
+            workflowOf(job).ifPresent(workflow -> {
+                workflow.remove(job);
+                if (workflow.steps().isEmpty()) {
+                    workflows.remove(workflow.id());
+                }
+            });
             tasks -= job.tasks();
             roles.remove(job.definition().role());
             List.copyOf(job.live()).forEach(task -> {
                 live.remove(task);
-                deadline(job, task).ifPresent(deadlines::remove);
+                deadlines.set(task.taskId(), Optional.empty());
             });
         }
     }
 
     void restored() {
+        workflows.values().forEach(Workflow::evaluate);
         jobs.values().forEach(this::touch);
     }
 }

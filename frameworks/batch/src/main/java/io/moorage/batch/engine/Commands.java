@@ -1,20 +1,22 @@
 package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.batch.model.IndexRange;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobReader;
 import io.moorage.batch.model.Refusal;
 import io.moorage.batch.model.Refusal.Kind;
 import io.moorage.batch.model.Result;
+import io.moorage.batch.model.WorkflowReader;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
 import io.moorage.workload.task.Reconciliation;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What users ask for. Each either changes the state, or is refused and changes nothing. */
 public final class Commands {
@@ -26,8 +28,8 @@ public final class Commands {
         this.reconciliation = reconciliation;
     }
 
-    /** @param keep whether it is to be run, or only to be looked at */
-    public Result<Job> create(Turn turn, JsonNode body, boolean keep) {
+    /** Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated. */
+    public Result<List<Job>> create(Turn turn, JsonNode body, boolean keep) {
         int bytes = body.toString().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > JobLimits.DEFINITION_BYTES_MAX) {
             return Result.refused(
@@ -36,105 +38,116 @@ public final class Commands {
                     bytes,
                     JobLimits.DEFINITION_BYTES_MAX);
         }
-        return switch (JobReader.read(body)) {
-            case Result.Refused<JobDefinition> refused -> new Result.Refused<>(refused.refusal());
-            case Result.Ok<JobDefinition> ok -> create(turn, ok.value(), keep);
-        };
+        Result<List<JobDefinition>> given = body.has("steps")
+                ? WorkflowReader.read(body)
+                : JobReader.read(body).flatMap(job -> new Result.Ok<>(List.of(job)));
+        return given.flatMap(definitions -> admit(turn, definitions))
+                .flatMap(this::checkIds)
+                .flatMap(this::checkLimits)
+                .flatMap(jobs -> checkDependencies(turn, jobs))
+                .flatMap(jobs -> {
+                    if (keep) {
+                        jobs.forEach(state::add);
+                        state.workflowOf(jobs.getFirst()).ifPresent(state::evaluate);
+                    }
+                    return new Result.Ok<>(jobs);
+                });
     }
 
-    private Result<Job> create(Turn turn, JobDefinition given, boolean keep) {
-        var admission = Admission.of(turn.caller(), given.spec(), Optional.empty());
-        if (admission.rejection().isPresent()) {
-            return Result.refused(Kind.FORBIDDEN, "%s", admission.rejection().get());
+    private static Result<List<Job>> admit(Turn turn, List<JobDefinition> definitions) {
+        var jobs = new ArrayList<Job>();
+        for (var given : definitions) {
+            var admission = Admission.of(turn.caller(), given.spec(), Optional.empty());
+            if (admission.rejection().isPresent()) {
+                return Result.refused(
+                        Kind.FORBIDDEN, "%s", admission.rejection().get());
+            }
+            if (given.gang() && GangLaunches.chars(given) > JobLimits.GANG_CHARS_MAX) {
+                return Result.refused(
+                        Kind.INVALID,
+                        "The commands and variables of all members of gang '%s' exceed %d characters. Move large content into files.",
+                        given.id(),
+                        JobLimits.GANG_CHARS_MAX);
+            }
+            jobs.add(new Job(given.withSpec(admission.spec()), turn.entropy().hex(), turn.now()));
         }
-        var definition = given.withSpec(admission.spec());
-        var id = definition.id();
-        var same = state.job(id);
-        if (same.isPresent() || state.isSetAside(id)) {
-            return Result.refused(
-                    Kind.CONFLICT,
-                    same.map(Job::removing).orElse(false)
-                            ? "Job '%s' is being removed. Wait for its tasks to terminate."
-                            : "Job '%s' already exists. Remove it first, or choose another ID.",
-                    id);
+        return new Result.Ok<>(jobs);
+    }
+
+    private Result<List<Job>> checkIds(List<Job> jobs) {
+        for (var id : Stream.concat(
+                        Stream.of(jobs.getFirst().submissionId()), jobs.stream().map(Job::id))
+                .toList()) {
+            var same = state.members(id);
+            if (!same.isEmpty() || state.isSetAside(id)) {
+                return Result.refused(
+                        Kind.CONFLICT,
+                        same.stream().anyMatch(Job::removing)
+                                ? "Job '%s' is being removed. Wait for its tasks to terminate."
+                                : "Job '%s' already exists. Remove it first, or choose another ID.",
+                        id);
+            }
         }
-        if (state.jobs().size() >= JobLimits.JOBS_MAX) {
+        return new Result.Ok<>(jobs);
+    }
+
+    private Result<List<Job>> checkLimits(List<Job> jobs) {
+        if (state.jobs().size() + jobs.size() > JobLimits.JOBS_MAX) {
             return Result.refused(
                     Kind.INVALID, "The limit of %d jobs has been reached. Remove a job first.", JobLimits.JOBS_MAX);
         }
-        if (state.tasks() + definition.tasks() > JobLimits.TASKS_TOTAL_MAX) {
+        int tasks = jobs.stream().mapToInt(Job::tasks).sum();
+        if (state.tasks() + tasks > JobLimits.TASKS_TOTAL_MAX) {
             return Result.refused(
                     Kind.INVALID,
                     "Existing jobs have %d tasks; adding %d would exceed the limit of %d. Remove a job first.",
                     state.tasks(),
-                    definition.tasks(),
+                    tasks,
                     JobLimits.TASKS_TOTAL_MAX);
         }
-        if (!state.roles().hasRoom(definition.role())) {
-            return Result.refused(Kind.INVALID, "%s", RoleUse.noRoom(definition.role()));
-        }
-        var missing = definition.after().stream()
-                .filter(other -> state.job(turn.caller(), other).isEmpty())
-                .findFirst();
-        if (missing.isPresent()) {
-            return Result.refused(
-                    Kind.INVALID,
-                    "Job '%s' depends on job '%s', which does not exist. Create that job first, or remove the dependency.",
-                    id,
-                    missing.get());
-        }
-        var job = new Job(definition, turn.entropy().hex(), turn.now());
-        if (keep) {
-            state.add(job);
-        }
-        return new Result.Ok<>(job);
+        var role = jobs.getFirst().definition().role();
+        return state.roles().hasRoom(role)
+                ? new Result.Ok<>(jobs)
+                : Result.refused(Kind.INVALID, "%s", RoleUse.noRoom(role));
     }
 
-    /**
-     * Tries ended tasks again.
-     *
-     * @param indices which; absent means those that failed
-     * @return how many
-     */
-    public Result<Integer> retry(String id, Optional<IndexRange> indices) {
-        var found = state.job(id);
-        if (found.isEmpty()) {
-            return new Result.Refused<>(Refusal.noJob(id));
-        }
-        var job = found.get();
-        if (job.removing()) {
-            return Result.refused(Kind.CONFLICT, "Job '%s' is being removed.", id);
-        }
-        var range = job.definition().work().range();
-        if (indices.isPresent()
-                && (indices.get().first() < range.first() || indices.get().last() > range.last())) {
-            return Result.refused(
-                    Kind.INVALID, "Job '%s' has indices %s, which do not cover %s.", id, range, indices.get());
-        }
-        var chosen = IntStream.range(0, job.tasks())
-                .filter(ordinal -> indices.isPresent()
-                        ? indices.get().contains(range.index(ordinal)) && job.kind(ordinal) != Outcome.Kind.NONE
-                        : job.kind(ordinal).failed())
-                .toArray();
-        for (int ordinal : chosen) {
-            if (job.launches(ordinal) >= OutcomeChunk.LAUNCHES_MAX) {
+    private Result<List<Job>> checkDependencies(Turn turn, List<Job> jobs) {
+        var job = jobs.getFirst();
+        for (var id : job.definition().after()) {
+            var other = state.members(id).stream()
+                    .filter(found -> turn.caller().owns(found.definition().role()))
+                    .findFirst();
+            if (other.isEmpty()) {
                 return Result.refused(
-                        Kind.CONFLICT,
-                        "Task %d of job '%s' has reached the limit of %d launches. Submit the remaining tasks as a new job.",
-                        range.index(ordinal),
-                        id,
-                        OutcomeChunk.LAUNCHES_MAX);
+                        Kind.INVALID,
+                        "Job '%s' depends on job '%s', which does not exist. Create that job first, or remove the dependency.",
+                        job.id(),
+                        id);
+            }
+            if (other.get().definition().step().isPresent()) {
+                return Result.refused(
+                        Kind.INVALID,
+                        "Job '%s' cannot depend on workflow '%s'. Make it a step of the workflow.",
+                        job.id(),
+                        other.get().submissionId());
             }
         }
-        for (int ordinal : chosen) {
-            state.again(job, ordinal);
-        }
-        return new Result.Ok<>(chosen.length);
+        return new Result.Ok<>(jobs);
     }
 
     /** Ends what runs of a job; it is forgotten when all of that has ended. */
     public Optional<Refusal> remove(Turn turn, String id) {
+        if (state.workflow(id).isPresent()) {
+            state.members(id).forEach(step -> cancel(turn, step));
+            return Optional.empty();
+        }
         var job = state.job(id);
+        if (job.flatMap(state::workflowOf).isPresent()) {
+            return Optional.of(Refusal.of(
+                    Kind.CONFLICT,
+                    "Job '%s' is a step. Remove its workflow '%s' instead."
+                            .formatted(id, job.get().submissionId())));
+        }
         if (job.isEmpty() && !state.isSetAside(id)) {
             return Optional.of(Refusal.noJob(id));
         }
@@ -157,10 +170,14 @@ public final class Commands {
             state.eraseSetAside(id).forEach(task -> turn.kill(task, Optional.empty()));
             return Optional.empty();
         }
-        state.remove(job.get());
-        if (reconciliation.subscribed()) {
-            job.get().live().forEach(turn::kill);
-        }
+        cancel(turn, job.get());
         return Optional.empty();
+    }
+
+    private void cancel(Turn turn, Job job) {
+        state.remove(job);
+        if (reconciliation.subscribed()) {
+            job.live().forEach(turn::kill);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
 import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.Step;
 import io.moorage.workload.launch.Backoff;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -47,6 +48,8 @@ public final class Job {
     private final Deque<Failure> failures = new ArrayDeque<>();
     private int waitingCount;
     private int cursor;
+    private int unreachable;
+    private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
     private Optional<Instant> endedAt = Optional.empty();
     private Optional<Backoff> pause = Optional.empty();
@@ -75,6 +78,16 @@ public final class Job {
         return definition;
     }
 
+    /** Returns the ID under which the job was submitted: its workflow's, or else its own. */
+    public String submissionId() {
+        return definition.step().map(Step::workflow).orElse(id());
+    }
+
+    /** Returns the place of a job that is known to be in a workflow. */
+    public Step step() {
+        return definition.step().orElseThrow();
+    }
+
     public String tag() {
         return tag;
     }
@@ -98,7 +111,35 @@ public final class Job {
     }
 
     public int waiting() {
-        return waitingCount;
+        return waitingCount - skipped();
+    }
+
+    /** Returns the number of tasks that will not run because of the results of earlier steps. */
+    public int skipped() {
+        return switch (readiness) {
+            case READY, WAITING -> 0;
+            case SKIPPED, UPSTREAM_FAILED -> waitingCount;
+        };
+    }
+
+    /** Returns how many more tasks the concurrency limit allows. Unreachable tasks count unless the job has a timeout for them. */
+    public int freeSlots() {
+        return definition.concurrency()
+                - live.size()
+                + (definition.unreachable().timeout().isPresent() ? unreachable : 0);
+    }
+
+    /** Returns whether this is a gang that has lost a member, so that the others must be killed. */
+    public boolean brokenGang() {
+        return definition.gang() && !live.isEmpty() && (waitingCount > 0 || failed() > 0);
+    }
+
+    Workflow.Readiness readiness() {
+        return readiness;
+    }
+
+    void readiness(Workflow.Readiness changed) {
+        readiness = changed;
     }
 
     public Collection<LiveTask> live() {
@@ -115,12 +156,12 @@ public final class Job {
 
     /** Whether no task waits and none is under way. */
     public boolean over() {
-        return waitingCount == 0 && live.isEmpty();
+        return waiting() == 0 && live.isEmpty();
     }
 
     /** Whether each of its tasks did. */
     public boolean succeeded() {
-        return over() && failed() == 0;
+        return count(Outcome.Kind.SUCCEEDED) == tasks();
     }
 
     public Throughput throughput() {
@@ -235,16 +276,20 @@ public final class Job {
 
     void launched(LiveTask task) {
         setWaiting(task.ordinal(), false);
-        live.put(task.ordinal(), task);
+        replace(task);
     }
 
     void replace(LiveTask task) {
-        live.put(task.ordinal(), task);
+        unreachable += countUnreachable(task) - countUnreachable(live.put(task.ordinal(), task));
+    }
+
+    private static int countUnreachable(@Nullable LiveTask task) {
+        return task != null && task.unreachable() ? 1 : 0;
     }
 
     /** A launch is over; with {@link Outcome#NONE} the task waits again. */
     void ended(LiveTask task, Outcome outcome, int tries) {
-        live.remove(task.ordinal());
+        unreachable -= countUnreachable(live.remove(task.ordinal()));
         chunk(task.ordinal()).launched(at(task.ordinal()), task.launch(), agentNumber(task.agentId()));
         set(task.ordinal(), outcome, tries);
     }

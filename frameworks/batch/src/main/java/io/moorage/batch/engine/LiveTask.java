@@ -5,6 +5,7 @@ import io.moorage.api.TaskId;
 import io.moorage.workload.LaunchedTask;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One launch of a task, from its accept to its last status. The record is put beside the accept, and again when it has started; the
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param launch counts the launches of that task, from 1; part of the id, so no id is used twice
  * @param location the agent's attributes that constraints compare between tasks
  * @param started whether anybody said that it ran: if nobody did and its agent does not have it, it never reached it
+ * @param unreachableSince stored, so that a failover does not restart the wait for the agent
  */
 public record LiveTask(
         TaskId taskId,
@@ -24,7 +26,8 @@ public record LiveTask(
         Map<String, String> location,
         Instant launchedAt,
         boolean started,
-        Condition condition)
+        Condition condition,
+        Optional<Instant> unreachableSince)
         implements LaunchedTask {
     /** How far it has come. */
     public enum Condition {
@@ -42,8 +45,11 @@ public record LiveTask(
         return condition == Condition.UNREACHABLE;
     }
 
-    LiveTask in(Condition changed) {
+    LiveTask in(Condition changed, Instant now) {
         boolean ran = started || changed == Condition.RUNNING;
-        return new LiveTask(taskId, jobId, ordinal, launch, agentId, location, launchedAt, ran, changed);
+        var since = changed == Condition.UNREACHABLE
+                ? Optional.of(unreachableSince.orElse(now))
+                : Optional.<Instant>empty();
+        return new LiveTask(taskId, jobId, ordinal, launch, agentId, location, launchedAt, ran, changed, since);
     }
 }

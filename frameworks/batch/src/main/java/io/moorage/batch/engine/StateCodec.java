@@ -14,8 +14,13 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobReader;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Result;
+import io.moorage.batch.model.Step;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
 import io.moorage.workload.state.StoredJson;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes and reads the stored records but for chunks: JSON, each with its version in {@code v}. What cannot be read is thrown as it is.
@@ -28,17 +33,26 @@ final class StateCodec {
     static ObjectNode writeJob(Job job) {
         var json = begin(VERSION);
         json.set("definition", JobWriter.write(job.definition()));
+        job.definition()
+                .step()
+                .ifPresent(step -> json.set(
+                        "step", step.toJson().put("workflow", step.workflow()).put("position", step.position())));
         json.put("tag", job.tag());
         time(json, "createdAt", job.createdAt());
         return json;
     }
 
     static Job readJob(JsonNode json) {
-        return new Job(readDefinition(json.path("definition")), text(json, "tag"), time(json, "createdAt"));
+        var step = json.optional("step")
+                .map(stored -> Step.read(
+                        text(stored, "workflow"),
+                        number(stored, "position"),
+                        new Cursor(stored, new Problems(Dialect.NATIVE))));
+        return new Job(readDefinition(json.path("definition"), step), text(json, "tag"), time(json, "createdAt"));
     }
 
-    private static JobDefinition readDefinition(JsonNode json) {
-        return switch (JobReader.read(json)) {
+    private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {
+        return switch (JobReader.read(json, step)) {
             case Result.Ok<JobDefinition> ok -> ok.value();
             case Result.Refused<JobDefinition> refused ->
                 throw new IllegalArgumentException(
@@ -75,6 +89,7 @@ final class StateCodec {
                 .put("launchedAt", task.launchedAt().toEpochMilli())
                 .put("started", task.started());
         StoredJson.texts(json, "location", task.location());
+        task.unreachableSince().ifPresent(at -> time(json, "unreachableSince", at));
         return json;
     }
 
@@ -88,6 +103,7 @@ final class StateCodec {
                 StoredJson.texts(json, "location"),
                 time(json, "launchedAt"),
                 json.path("started").asBoolean(),
-                LiveTask.Condition.STAGING);
+                LiveTask.Condition.STAGING,
+                optionalTime(json, "unreachableSince"));
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.StatusReason;
+import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
@@ -28,26 +29,40 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     @Override
     public void reached(Turn turn, LiveTask task, TaskStatus status) {
         if (status.state() == TaskState.TASK_RUNNING) {
-            state.reached(task, LiveTask.Condition.RUNNING);
+            state.reached(task, LiveTask.Condition.RUNNING, turn.now());
             state.pause(state.jobOf(task), Optional.empty());
-        } else if (task.unreachable()) {
-            state.reached(task, LiveTask.Condition.STAGING);
+        } else if (task.unreachableSince().isPresent()) {
+            state.reached(task, LiveTask.Condition.STAGING, turn.now());
+        }
+        if (state.jobOf(task).brokenGang()) {
+            turn.kill(task);
         }
     }
 
     @Override
     public void unreachable(Turn turn, LiveTask task) {
-        state.reached(task, LiveTask.Condition.UNREACHABLE);
+        state.reached(task, LiveTask.Condition.UNREACHABLE, turn.now());
     }
 
     @Override
     public boolean stopping(LiveTask task) {
-        return state.jobOf(task).removing();
+        return state.jobOf(task).removing() || state.jobOf(task).brokenGang();
     }
 
     @Override
     public void ended(Turn turn, LiveTask task, TaskStatus status) {
-        if (neverRan(task, status) || (status.disrupted() && !late(task, turn.now()))) {
+        var job = state.jobOf(task);
+        var lostInput = TaskFiles.lostTaskId(status)
+                .filter(id -> job.definition().step().isPresent());
+        if (lostInput.isPresent() && new StepFiles(state).rerun(job, lostInput.get())) {
+            note(
+                    turn,
+                    job,
+                    task,
+                    Outcome.of(Outcome.Kind.NOT_STARTED),
+                    "the outputs of task '%s' are lost, so that task runs again.".formatted(lostInput.get()));
+            requeue(turn, job, task);
+        } else if (neverRan(task, status) || (status.disrupted() && !late(task, turn.now()))) {
             dropped(turn, task, status);
         } else {
             ended(turn, task, outcome(task, status, turn.now()), status.message());
@@ -57,6 +72,30 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     @Override
     public void gone(Turn turn, LiveTask task, TaskStatus status) {
         ended(turn, task, Outcome.of(Outcome.Kind.UNKNOWN), status.message());
+    }
+
+    /** Kills a task at its deadline. If its agent is unreachable, the attempt ends without the agent's confirmation. */
+    void expired(Turn turn, LiveTask task) {
+        turn.kill(task);
+        if (task.unreachable()) {
+            var job = state.jobOf(task);
+            var definition = job.definition();
+            var outcome = Outcome.of(late(task, turn.now()) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.UNKNOWN);
+            note(
+                    turn,
+                    job,
+                    task,
+                    outcome,
+                    "agent '%s' is unreachable, and the task may still be running there."
+                            .formatted(task.agentId().value()));
+            boolean attemptsLeft = job.tries(task.ordinal()) + 1
+                    < Math.max(2, definition.retry().attempts());
+            endAttempt(
+                    turn,
+                    task,
+                    outcome,
+                    definition.unreachable().retry() && (job.brokenGang() ? job.failed() == 0 : attemptsLeft));
+        }
     }
 
     private static boolean neverRan(LiveTask task, TaskStatus status) {
@@ -80,6 +119,9 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     }
 
     private Outcome outcome(LiveTask task, TaskStatus status, Instant now) {
+        if (status.reason().equals(Optional.of(StatusReason.MAX_COMPLETION_TIME_REACHED))) {
+            return Outcome.of(Outcome.Kind.TIMED_OUT);
+        }
         return switch (status.state()) {
             case TASK_FINISHED -> Outcome.of(Outcome.Kind.SUCCEEDED);
             case TASK_KILLED -> Outcome.of(late(task, now) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.KILLED);
@@ -112,18 +154,39 @@ final class TaskFacts implements InstanceListener<LiveTask> {
 
     private void ended(Turn turn, LiveTask task, Outcome outcome, String message) {
         var job = state.jobOf(task);
-        int tries = job.tries(task.ordinal()) + 1;
-        boolean again = !job.removing() && task.launch() < OutcomeChunk.LAUNCHES_MAX && triedAgain(job, outcome, tries);
+        if (job.brokenGang()) {
+            // The first member that was lost has decided whether the gang restarts.
+            if (job.failed() == 0) {
+                requeue(turn, job, task);
+            } else {
+                endAttempt(turn, task, outcome, false);
+            }
+            return;
+        }
         if (outcome.kind().failed()) {
             note(turn, job, task, outcome, message);
         }
         if (outcome.kind() == Outcome.Kind.NOT_STARTED) {
             pause(turn, job);
         }
+        endAttempt(turn, task, outcome, triedAgain(job, outcome, job.tries(task.ordinal()) + 1));
+    }
+
+    private void endAttempt(Turn turn, LiveTask task, Outcome outcome, boolean retry) {
+        var job = state.jobOf(task);
+        boolean again = retry && !job.removing() && task.launch() < OutcomeChunk.LAUNCHES_MAX;
         if (!again) {
             job.throughput().count(turn.now());
         }
-        state.ended(task, again ? Outcome.NONE : outcome, tries);
+        endLaunch(turn, job, task, again ? Outcome.NONE : outcome, job.tries(task.ordinal()) + 1);
+    }
+
+    private void endLaunch(Turn turn, Job job, LiveTask task, Outcome outcome, int tries) {
+        boolean wasBroken = job.brokenGang();
+        state.ended(task, outcome, tries);
+        if (!wasBroken && job.brokenGang()) {
+            job.live().forEach(turn::kill);
+        }
     }
 
     /** Several that were dropped together are one failure. */
@@ -156,8 +219,17 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (!status.disrupted() && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
             pause(turn, job);
         }
+        requeue(turn, job, task);
+    }
+
+    private void requeue(Turn turn, Job job, LiveTask task) {
         boolean again = job.removing() || task.launch() < OutcomeChunk.LAUNCHES_MAX;
-        state.ended(task, again ? Outcome.NONE : Outcome.of(Outcome.Kind.NOT_STARTED), job.tries(task.ordinal()));
+        endLaunch(
+                turn,
+                job,
+                task,
+                again ? Outcome.NONE : Outcome.of(Outcome.Kind.NOT_STARTED),
+                job.tries(task.ordinal()));
     }
 
     private static void note(Turn turn, Job job, LiveTask task, Outcome outcome, String message) {

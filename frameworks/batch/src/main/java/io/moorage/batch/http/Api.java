@@ -30,7 +30,8 @@ public final class Api {
         var rest = call.from(PREFIX).segments();
         if (!rest.isEmpty()
                 && turn.caller().confined()
-                && engine.state().job(turn.caller(), rest.get(0)).isEmpty()) {
+                && engine.state().members(rest.get(0)).stream()
+                        .noneMatch(job -> turn.caller().owns(job.definition().role()))) {
             return RefusalAnswer.of(Refusal.noJob(rest.get(0)));
         }
         return switch (rest.size()) {

@@ -6,12 +6,14 @@ import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.LiveTask;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.model.JobWriter;
+import io.moorage.batch.model.Step;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.Workload;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,37 +31,42 @@ public final class BatchKind extends ForwardingKind {
 
     @Override
     public Collection<String> ids() {
-        return engine.state().jobs().stream().map(Job::id).toList();
+        return engine.state().jobs().stream().map(Job::submissionId).distinct().toList();
     }
 
     @Override
     public Optional<Workload> summary(Turn turn, String id) {
-        return engine.state().job(id).map(BatchKind::summarize);
+        var jobs = engine.state().members(id);
+        return jobs.isEmpty() ? Optional.empty() : Optional.of(summarize(id, jobs));
     }
 
     @Override
     public Optional<Workload> find(Turn turn, String id) {
-        return engine.state().job(id).map(job -> {
-            var workload = summarize(job)
-                    .definition(JobWriter.write(job.definition()))
-                    .waiting(engine.waitingWork(job))
+        var jobs = engine.state().members(id);
+        return summary(turn, id).map(workload -> {
+            jobs.forEach(job -> addTasks(workload.waiting(engine.waitingWork(job)), job));
+            return workload.definition(engine.state()
+                            .workflow(id)
+                            .map(WorkflowJson::definition)
+                            .orElseGet(() -> JobWriter.write(jobs.getFirst().definition())))
                     .hint("All results", "moor batch results " + id);
-            for (int ordinal = 0; ordinal < Math.min(job.tasks(), TASKS_SHOWN_MAX); ordinal++) {
-                var taskId = job.lastTaskId(ordinal);
-                var agentId = job.lastAgentId(ordinal);
-                if (taskId.isPresent() && agentId.isPresent()) {
-                    var ended = job.kind(ordinal) == Outcome.Kind.SUCCEEDED
-                            ? TaskState.TASK_FINISHED
-                            : TaskState.TASK_FAILED;
-                    workload.task(
-                            TASKS,
-                            taskId.get(),
-                            agentId.get(),
-                            job.live(ordinal).map(BatchKind::state).orElse(ended));
-                }
-            }
-            return workload;
         });
+    }
+
+    private static void addTasks(Workload workload, Job job) {
+        for (int ordinal = 0; ordinal < Math.min(job.tasks(), TASKS_SHOWN_MAX); ordinal++) {
+            var taskId = job.lastTaskId(ordinal);
+            var agentId = job.lastAgentId(ordinal);
+            if (taskId.isPresent() && agentId.isPresent()) {
+                var ended =
+                        job.kind(ordinal) == Outcome.Kind.SUCCEEDED ? TaskState.TASK_FINISHED : TaskState.TASK_FAILED;
+                workload.task(
+                        component(job),
+                        taskId.get(),
+                        agentId.get(),
+                        job.live(ordinal).map(BatchKind::state).orElse(ended));
+            }
+        }
     }
 
     @Override
@@ -79,21 +86,26 @@ public final class BatchKind extends ForwardingKind {
         forwardDelete(change, Api.PATH + "/" + change.id());
     }
 
-    private static Workload summarize(Job job) {
-        return new Workload(job.id(), job.definition().spec().claim().role())
-                .component(TASKS, job.count(Outcome.Kind.SUCCEEDED), job.tasks())
-                .state(state(job))
-                .message(job.failed() == 0 ? "" : job.failed() + " failed");
+    private static String component(Job job) {
+        return job.definition().step().map(Step::name).orElse(TASKS);
     }
 
-    private static Workload.State state(Job job) {
-        if (job.removing()) {
+    private static Workload summarize(String id, List<Job> jobs) {
+        int failed = jobs.stream().mapToInt(Job::failed).sum();
+        var workload = new Workload(id, jobs.getFirst().definition().role());
+        jobs.forEach(job ->
+                workload.component(component(job), job.count(Outcome.Kind.SUCCEEDED), job.tasks() - job.skipped()));
+        return workload.state(state(jobs, failed)).message(failed == 0 ? "" : failed + " failed");
+    }
+
+    private static Workload.State state(List<Job> jobs, int failed) {
+        if (jobs.getFirst().removing()) {
             return Workload.State.STOPPING;
         }
-        if (job.over()) {
-            return job.succeeded() ? Workload.State.SUCCEEDED : Workload.State.FAILED;
+        if (jobs.stream().allMatch(Job::over)) {
+            return failed == 0 ? Workload.State.SUCCEEDED : Workload.State.FAILED;
         }
-        return job.live().isEmpty() ? Workload.State.WAITING : Workload.State.RUNNING;
+        return jobs.stream().allMatch(job -> job.live().isEmpty()) ? Workload.State.WAITING : Workload.State.RUNNING;
     }
 
     private static TaskState state(LiveTask task) {

@@ -30,6 +30,11 @@ final class JobJson {
         json.put("live", job.live().size());
         json.put("succeeded", job.count(Outcome.Kind.SUCCEEDED));
         json.put("failed", job.failed());
+        job.definition()
+                .step()
+                .ifPresent(step -> json.put("skipped", job.skipped())
+                        .put("workflow", step.workflow())
+                        .setAll(step.toJson()));
         var outcomes = json.putObject("outcomes");
         for (var kind : Outcome.Kind.values()) {
             if (kind.failed() && job.count(kind) > 0) {
@@ -54,9 +59,12 @@ final class JobJson {
         }
     }
 
-    private static String state(Job job) {
+    static String state(Job job) {
         if (job.removing()) {
             return "removing";
+        }
+        if (job.over() && job.failed() == 0 && job.skipped() > 0) {
+            return "skipped";
         }
         if (job.over()) {
             return job.failed() == 0 ? "succeeded" : "failed";
@@ -68,17 +76,18 @@ final class JobJson {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
-    static void addExplanation(ObjectNode json, Job job, BatchEngine engine, Instant now) {
-        var sentences = json.putArray("why");
-        sentences(job, engine, now).forEach(sentences::add);
-        var failures = json.putArray("lastFailures");
+    /** Appends why a job waits and how it failed. In a workflow's report, the prefix names the step. */
+    static void addExplanation(ObjectNode json, String prefix, Job job, BatchEngine engine, Instant now) {
+        var sentences = json.withArrayProperty("why");
+        sentences(job, engine, now).forEach(sentence -> sentences.add(prefix + sentence));
+        var failures = json.withArrayProperty("lastFailures");
         job.failures()
                 .forEach(failure -> failures.addObject()
                         .put("index", failure.index())
                         .put("taskId", failure.taskId().value())
                         .put("agentId", failure.agentId().value())
                         .put("at", failure.at().toString())
-                        .put("sentence", failure.sentence()));
+                        .put("sentence", prefix + failure.sentence()));
     }
 
     private static List<String> sentences(Job job, BatchEngine engine, Instant now) {
@@ -97,8 +106,22 @@ final class JobJson {
                             ? "Waiting for %d task on an unreachable agent."
                             : "Waiting for %d tasks on unreachable agents.")
                     .formatted(unreachable));
+            sentences.add(
+                    "If an agent will not return, run 'moor mark-gone AGENT'. 'unreachableTimeoutSeconds' limits this wait.");
+        }
+        if (job.brokenGang()) {
+            sentences.add("The gang has lost a member. Waiting for the others to terminate.");
+            return sentences;
         }
         if (job.waiting() == 0 || job.removing()) {
+            return sentences;
+        }
+        var steps = engine.state()
+                .workflowOf(job)
+                .map(workflow -> workflow.awaited(job))
+                .orElse(List.of());
+        if (!steps.isEmpty()) {
+            sentences.add("Waiting for '%s' to finish.".formatted(String.join("', '", steps)));
             return sentences;
         }
         var awaited = engine.state().awaited(job);
@@ -106,8 +129,7 @@ final class JobJson {
             awaited.forEach(id -> sentences.add(awaits(id, engine)));
             return sentences;
         }
-        int free = job.definition().concurrency() - job.live().size();
-        if (free <= 0) {
+        if (job.freeSlots() <= 0) {
             sentences.add("%s waiting because the job has reached its concurrency limit (%d active)."
                     .formatted(tasksAre(job.waiting()), job.live().size()));
         } else if (pausedUntil(job, now).isPresent()) {

@@ -1,9 +1,13 @@
 package io.moorage.batch.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
+import io.moorage.batch.engine.Retries;
+import io.moorage.batch.engine.Workflow;
 import io.moorage.batch.model.IndexRange;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Refusal;
@@ -14,8 +18,8 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Jobs, all and one, and trying again. */
 final class JobRoutes {
@@ -37,7 +41,11 @@ final class JobRoutes {
         var body = JsonText.object()
                 .put("frameworkId", engine.frameworkId().map(id -> id.value()).orElse(null));
         var jobs = body.putArray("jobs");
-        engine.state().jobs(turn.caller()).forEach(job -> jobs.add(JobJson.summary(job, turn.now())));
+        engine.state()
+                .jobs(turn.caller())
+                .map(Job::submissionId)
+                .distinct()
+                .forEach(id -> jobs.add(summary(turn, id, engine.state().members(id))));
         if (!turn.caller().confined() && !engine.state().setAside().isEmpty()) {
             var unreadable = body.putObject("unreadableRecords");
             engine.state().setAside().forEach(unreadable::put);
@@ -54,14 +62,11 @@ final class JobRoutes {
 
     private Response create(Turn turn, JsonNode body, boolean dryRun) {
         return switch (engine.commands().create(turn, body, !dryRun)) {
-            case Result.Refused<Job> refused -> RefusalAnswer.of(refused.refusal());
-            case Result.Ok<Job> ok -> {
-                var job = ok.value();
-                var json = JobJson.summary(job, turn.now());
-                json.set("definition", JobWriter.write(job.definition()));
-                yield dryRun
-                        ? Answer.json(200, json)
-                        : Answer.json(201, json, Map.of("Location", Api.PATH + "/" + job.id()));
+            case Result.Refused<List<Job>> refused -> RefusalAnswer.of(refused.refusal());
+            case Result.Ok<List<Job>> ok -> {
+                var id = ok.value().getFirst().submissionId();
+                var json = withDefinition(turn, id, ok.value());
+                yield dryRun ? Answer.json(200, json) : Answer.json(201, json, Map.of("Location", Api.PATH + "/" + id));
             }
         };
     }
@@ -75,11 +80,7 @@ final class JobRoutes {
 
     Response handleOne(Turn turn, Call call, String id) {
         return switch (call.method()) {
-            case "GET" ->
-                engine.state()
-                        .job(id)
-                        .map(job -> Answer.json(200, whole(turn, job)))
-                        .orElseGet(() -> RefusalAnswer.of(Refusal.noJob(id)));
+            case "GET" -> whole(turn, id);
             case "DELETE" ->
                 engine.commands()
                         .remove(turn, id)
@@ -90,49 +91,66 @@ final class JobRoutes {
         };
     }
 
-    private JsonNode whole(Turn turn, Job job) {
-        var json = JobJson.summary(job, turn.now());
-        JobJson.addExplanation(json, job, engine, turn.now());
-        json.put("frameworkId", engine.frameworkId().map(id -> id.value()).orElse(null));
-        json.set("definition", JobWriter.write(job.definition()));
-        return json;
+    private Response whole(Turn turn, String id) {
+        var jobs = engine.state().members(id);
+        if (jobs.isEmpty()) {
+            return RefusalAnswer.of(Refusal.noJob(id));
+        }
+        var json = withDefinition(turn, id, jobs);
+        jobs.forEach(job -> JobJson.addExplanation(
+                json, isWorkflow(id, jobs) ? job.step().name() + ": " : "", job, engine, turn.now()));
+        return Answer.json(
+                200,
+                json.put(
+                        "frameworkId",
+                        engine.frameworkId().map(FrameworkId::value).orElse(null)));
+    }
+
+    private static ObjectNode withDefinition(Turn turn, String id, List<Job> jobs) {
+        return summary(turn, id, jobs)
+                .set(
+                        "definition",
+                        isWorkflow(id, jobs)
+                                ? WorkflowJson.definition(Workflow.of(jobs))
+                                : JobWriter.write(jobs.getFirst().definition()));
+    }
+
+    private static ObjectNode summary(Turn turn, String id, List<Job> jobs) {
+        return isWorkflow(id, jobs)
+                ? WorkflowJson.summary(Workflow.of(jobs), turn.now())
+                : JobJson.summary(jobs.getFirst(), turn.now());
+    }
+
+    static boolean isWorkflow(String id, List<Job> jobs) {
+        return !jobs.getFirst().id().equals(id);
     }
 
     Response handleRetry(Call call, String id) {
         if (!call.method().equals("POST")) {
             return Api.method(call, "POST");
         }
-        return switch (indices(call)) {
-            case Result.Refused<Optional<IndexRange>> refused -> RefusalAnswer.of(refused.refusal());
-            case Result.Ok<Optional<IndexRange>> indices ->
-                switch (engine.commands().retry(id, indices.value())) {
-                    case Result.Refused<Integer> refused -> RefusalAnswer.of(refused.refusal());
-                    case Result.Ok<Integer> ok ->
-                        Answer.json(200, JsonText.object().put("id", id).put("retried", ok.value()));
-                };
+        Result<Retries.Selection> selection = call.request().body().length() == 0
+                ? new Result.Ok<>(new Retries.Selection.Failed())
+                : body(call).flatMap(JobRoutes::selection);
+        return switch (selection.flatMap(tasks -> new Retries(engine.state()).retry(id, tasks))) {
+            case Result.Refused<Integer> refused -> RefusalAnswer.of(refused.refusal());
+            case Result.Ok<Integer> ok ->
+                Answer.json(200, JsonText.object().put("id", id).put("retried", ok.value()));
         };
     }
 
-    /** Absent for {@code {"failed": true}} and for no body at all. */
-    private static Result<Optional<IndexRange>> indices(Call call) {
-        if (call.request().body().length() == 0) {
-            return new Result.Ok<>(Optional.empty());
-        }
-        return switch (body(call)) {
-            case Result.Refused<JsonNode> refused -> new Result.Refused<>(refused.refusal());
-            case Result.Ok<JsonNode> ok -> indices(ok.value());
-        };
-    }
-
-    private static Result<Optional<IndexRange>> indices(JsonNode body) {
+    private static Result<Retries.Selection> selection(JsonNode body) {
         if (body.size() == 1 && body.path("failed").asBoolean()) {
-            return new Result.Ok<>(Optional.empty());
+            return new Result.Ok<>(new Retries.Selection.Failed());
+        }
+        if (body.size() == 1 && body.path("from").isTextual()) {
+            return new Result.Ok<>(new Retries.Selection.From(body.path("from").asText()));
         }
         var range = IndexRange.parse(body.path("indices").asText());
         return body.size() == 1 && range.isPresent()
-                ? new Result.Ok<>(range)
+                ? new Result.Ok<>(new Retries.Selection.Indices(range.get()))
                 : Result.refused(
                         Kind.MALFORMED,
-                        "Specify the tasks to retry: {\"failed\": true} or {\"indices\": \"RANGE\"} with a range such as 7, 0-99 or 10-100:5.");
+                        "Specify the tasks to retry: {\"failed\": true} or {\"indices\": \"RANGE\"} with a range such as 7, 0-99 or 10-100:5. A workflow also takes {\"from\": \"STEP\"}.");
     }
 }

@@ -5,6 +5,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
+import io.moorage.batch.model.IndexRange;
 import io.moorage.batch.model.Refusal;
 import io.moorage.batch.model.Refusal.Kind;
 import io.moorage.batch.model.Result;
@@ -19,7 +20,8 @@ final class ResultRoutes {
     static final int LIMIT_MAX = 10_000;
 
     private static final int LIMIT_DEFAULT = 1_000;
-    private static final List<String> STATES = List.of("waiting", "live", "succeeded", "failed");
+    private static final int PARAMETER_CHARS_MAX = 1024 * 1024;
+    private static final List<String> STATES = List.of("waiting", "live", "succeeded", "failed", "skipped");
 
     private final BatchEngine engine;
 
@@ -31,8 +33,8 @@ final class ResultRoutes {
         if (!call.method().equals("GET")) {
             return Api.method(call, "GET");
         }
-        var job = engine.state().job(id);
-        if (job.isEmpty()) {
+        var jobs = engine.state().members(id);
+        if (jobs.isEmpty()) {
             return RefusalAnswer.of(Refusal.noJob(id));
         }
         var wanted = call.parameter("state");
@@ -46,7 +48,7 @@ final class ResultRoutes {
                 switch (number(call, "limit", LIMIT_DEFAULT, 1, LIMIT_MAX)) {
                     case Result.Refused<Integer> refused -> RefusalAnswer.of(refused.refusal());
                     case Result.Ok<Integer> limit ->
-                        Answer.json(200, page(job.get(), wanted, from.value(), limit.value()));
+                        Answer.json(200, page(id, jobs, wanted, from.value(), limit.value()));
                 };
         };
     }
@@ -68,20 +70,29 @@ final class ResultRoutes {
                         max);
     }
 
-    private static ObjectNode page(Job job, Optional<String> wanted, int from, int limit) {
-        var json = JsonText.object().put("id", job.id());
+    /** Pages start at an index in a job, and at a position among all tasks in a workflow. */
+    private static ObjectNode page(String id, List<Job> jobs, Optional<String> wanted, int from, int limit) {
+        var json = JsonText.object().put("id", id);
         var results = json.putArray("results");
-        var range = job.definition().work().range();
-        for (int ordinal = range.ordinalFrom(from); ordinal < job.tasks(); ordinal++) {
-            var state = state(job, ordinal);
-            if (wanted.isPresent() && !wanted.get().equals(state)) {
-                continue;
+        int before = 0;
+        long parameterChars = 0;
+        for (var job : jobs) {
+            var range = job.definition().work().range();
+            var positions =
+                    JobRoutes.isWorkflow(id, jobs) ? new IndexRange(before, before + job.tasks() - 1, 1) : range;
+            for (int ordinal = positions.ordinalFrom(from); ordinal < job.tasks(); ordinal++) {
+                var state = state(job, ordinal);
+                if (wanted.isPresent() && !wanted.get().equals(state)) {
+                    continue;
+                }
+                if (results.size() == limit || parameterChars > PARAMETER_CHARS_MAX) {
+                    return json.put("next", positions.index(ordinal));
+                }
+                results.add(result(job, ordinal, range.index(ordinal), state));
+                parameterChars +=
+                        job.definition().work().parameters(ordinal).toString().length();
             }
-            if (results.size() == limit) {
-                json.put("next", range.index(ordinal));
-                break;
-            }
-            results.add(result(job, ordinal, range.index(ordinal), state));
+            before += job.tasks();
         }
         return json;
     }
@@ -89,13 +100,19 @@ final class ResultRoutes {
     private static String state(Job job, int ordinal) {
         var kind = job.kind(ordinal);
         if (kind == Outcome.Kind.NONE) {
-            return job.live(ordinal).isPresent() ? "live" : "waiting";
+            var pending = job.skipped() > 0 ? "skipped" : "waiting";
+            return job.live(ordinal).isPresent() ? "live" : pending;
         }
         return kind.failed() ? "failed" : "succeeded";
     }
 
     private static ObjectNode result(Job job, int ordinal, int index, String state) {
         var json = JsonText.object().put("index", index).put("state", state);
+        job.definition().step().ifPresent(step -> json.put("step", step.name()));
+        job.definition()
+                .work()
+                .parameters(ordinal)
+                .forEach((name, value) -> json.withObjectProperty("parameters").put(name, value));
         var outcome = job.outcome(ordinal);
         switch (outcome.kind()) {
             case SUCCEEDED -> json.put("exitCode", 0);

@@ -3,7 +3,9 @@ package io.moorage.batch.model;
 import io.moorage.api.Role;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.spec.UnreachablePolicy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,6 +17,9 @@ import java.util.regex.Pattern;
  * @param timeoutSeconds how long one try may take, from its launch; absent means for ever
  * @param after jobs that must have succeeded before any of its tasks is launched
  * @param forgetAfterSeconds how long after its end it is forgotten by itself; absent means never
+ * @param priority jobs with a higher value are launched before the other jobs of their role
+ * @param gang whether all tasks start, fail and restart together
+ * @param step present if the job is a step of a workflow
  */
 public record JobDefinition(
         String id,
@@ -25,7 +30,11 @@ public record JobDefinition(
         RetryPolicy retry,
 
         List<String> after,
-        Optional<Integer> forgetAfterSeconds) {
+        Optional<Integer> forgetAfterSeconds,
+        int priority,
+        boolean gang,
+        UnreachablePolicy unreachable,
+        Optional<Step> step) {
     /** The task id is this and at most 30 characters more. It has no dot, so that the task id can be taken apart. */
     public static final int ID_LENGTH_MAX = 64;
 
@@ -45,6 +54,42 @@ public record JobDefinition(
         IndexRange range();
 
         String command(int ordinal);
+
+        /** Returns a task's matrix parameters. */
+        default Map<String, String> parameters(int ordinal) {
+            return Map.of();
+        }
+
+        /** The command of a workflow step that has no array. */
+        record Single(String command) implements Work {
+            @Override
+            public IndexRange range() {
+                return IndexRange.ofCount(1);
+            }
+
+            @Override
+            public String command(int ordinal) {
+                return command;
+            }
+        }
+
+        /** One command for each combination of parameters. */
+        record Combinations(String command, Matrix matrix) implements Work {
+            @Override
+            public IndexRange range() {
+                return IndexRange.ofCount(matrix.size());
+            }
+
+            @Override
+            public String command(int ordinal) {
+                return command;
+            }
+
+            @Override
+            public Map<String, String> parameters(int ordinal) {
+                return matrix.combination(ordinal);
+            }
+        }
 
         /** One command for all, which tells them apart by {@code MOORAGE_INDEX}. */
         record Indexed(String command, IndexRange range) implements Work {
@@ -85,6 +130,34 @@ public record JobDefinition(
     }
 
     public JobDefinition withSpec(TaskSpec changed) {
-        return new JobDefinition(id, work, concurrency, changed, timeoutSeconds, retry, after, forgetAfterSeconds);
+        return new JobDefinition(
+                id,
+                work,
+                concurrency,
+                changed,
+                timeoutSeconds,
+                retry,
+                after,
+                forgetAfterSeconds,
+                priority,
+                gang,
+                unreachable,
+                step);
+    }
+
+    JobDefinition withConcurrencyAtMost(int max) {
+        return new JobDefinition(
+                id,
+                work,
+                Math.min(concurrency, max),
+                spec,
+                timeoutSeconds,
+                retry,
+                after,
+                forgetAfterSeconds,
+                priority,
+                gang,
+                unreachable,
+                step);
     }
 }

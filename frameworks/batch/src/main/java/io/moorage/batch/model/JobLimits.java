@@ -22,6 +22,17 @@ public final class JobLimits {
     public static final int DEFINITION_BYTES_MAX = 768 * 1024;
 
     public static final int AFTER_MAX = 100;
+    public static final int PRIORITY_MAX = 1_000_000;
+    public static final int PARAMETERS_MAX = 32;
+    public static final int STEPS_MAX = 200;
+    public static final int OUTPUTS_MAX = 64;
+
+    /** Of the commands and variables of all members, because a gang is launched in one batch. */
+    public static final int GANG_CHARS_MAX = 1024 * 1024;
+    /** The tasks from which one task receives files. */
+    public static final int INPUTS_MAX = 2_000;
+    /** Of a step's active tasks together, because the master and the agents keep each task's list. */
+    public static final int LIVE_INPUTS_MAX = 20_000;
 
     private JobLimits() {}
 }

@@ -3,25 +3,33 @@ package io.moorage.batch.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.batch.model.Refusal.Kind;
+import io.moorage.workload.gang.Gang;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.UnreachablePolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Reads jobs. A field that it does not know is refused: one that nobody acts on would be a promise that nobody keeps. */
 public final class JobReader {
     private JobReader() {}
 
     public static Result<JobDefinition> read(JsonNode node) {
+        return read(node, Optional.empty());
+    }
+
+    /** Reads a job that may be a step of a workflow. */
+    public static Result<JobDefinition> read(JsonNode node, Optional<Step> step) {
         if (!node.isObject()) {
             return Result.refused(Kind.MALFORMED, "The job definition must be a JSON object.");
         }
         var problems = new Problems(Dialect.NATIVE);
         var fields = new Cursor(node, problems);
         var id = readId(fields);
-        var work = readWork(fields);
+        var work = readWork(fields, step.isPresent());
         int concurrency = fields.integer("concurrency", 1, JobLimits.LIVE_MAX).orElse(JobLimits.CONCURRENCY_DEFAULT);
         var spec = new BatchSpecReader().read(fields);
         var timeout = fields.integer("timeoutSeconds", 1, JobLimits.SECONDS_MAX);
@@ -29,14 +37,47 @@ public final class JobReader {
 
         var after = readAfter(fields, id);
         var forgetAfter = fields.integer("forgetAfterSeconds", 1, JobLimits.SECONDS_MAX);
+        int priority = fields.integer("priority", 0, -JobLimits.PRIORITY_MAX, JobLimits.PRIORITY_MAX);
+        boolean gang = fields.bool("gang", false);
+        if (gang && work.isPresent()) {
+            checkGang(fields, work.get().range().count(), concurrency);
+        }
+        var unreachable = UnreachablePolicy.read(fields);
         fields.rejectUnknown();
+        return result(
+                problems,
+                "The job is not valid",
+                () -> new JobDefinition(
+                        id,
+                        work.orElseThrow(),
+                        concurrency,
+                        spec,
+                        timeout,
+                        retry,
+                        after,
+                        forgetAfter,
+                        priority,
+                        gang,
+                        unreachable,
+                        step));
+    }
+
+    static <T> Result<T> result(Problems problems, String message, Supplier<T> value) {
         var details = problems.all().stream()
                 .map(problem -> new Refusal.Problem(problem.path(), problem.message()))
+                .distinct()
                 .toList();
-        return !details.isEmpty()
-                ? new Result.Refused<>(new Refusal(Kind.INVALID, "The job is not valid", details))
-                : new Result.Ok<>(new JobDefinition(
-                        id, work.orElseThrow(), concurrency, spec, timeout, retry, after, forgetAfter));
+        return details.isEmpty()
+                ? new Result.Ok<>(value.get())
+                : new Result.Refused<>(new Refusal(Kind.INVALID, message, details));
+    }
+
+    private static void checkGang(Cursor fields, int members, int concurrency) {
+        if (members > Gang.MEMBERS_MAX) {
+            fields.invalidAt("gang", "Too many members: %d (limit %d).", members, Gang.MEMBERS_MAX);
+        } else if (concurrency < members) {
+            fields.invalidAt("concurrency", "Must be at least %d, because all members of a gang run at once.", members);
+        }
     }
 
     private static List<String> readAfter(Cursor fields, String id) {
@@ -49,7 +90,7 @@ public final class JobReader {
         return after.stream().distinct().toList();
     }
 
-    private static String readId(Cursor fields) {
+    static String readId(Cursor fields) {
         var id = fields.text("id", JobLimits.NAME_LENGTH_MAX).orElse("");
         if (!JobDefinition.legalId(id)) {
             fields.invalidAt(
@@ -61,9 +102,9 @@ public final class JobReader {
         return id;
     }
 
-    private static Optional<Work> readWork(Cursor fields) {
+    private static Optional<Work> readWork(Cursor fields, boolean step) {
         if (fields.has("tasks")) {
-            for (var other : List.of("command", "array")) {
+            for (var other : List.of("command", "array", "matrix")) {
                 if (fields.has(other)) {
                     fields.invalidAt(
                             other,
@@ -73,6 +114,15 @@ public final class JobReader {
             return readTasks(fields);
         }
         var command = fields.requiredText("command", JobLimits.COMMAND_LENGTH_MAX);
+        if (fields.has("matrix")) {
+            if (fields.has("array")) {
+                fields.invalidAt("array", "Cannot be combined with 'matrix'. Add a parameter instead.");
+            }
+            return Matrix.read(fields).map(matrix -> new Work.Combinations(command, matrix));
+        }
+        if (step && !fields.has("array")) {
+            return Optional.of(new Work.Single(command));
+        }
         return readRange(fields).map(range -> new Work.Indexed(command, range));
     }
 

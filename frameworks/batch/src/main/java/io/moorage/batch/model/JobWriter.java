@@ -7,6 +7,7 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecWriter;
+import java.util.List;
 
 /** Writes jobs as {@link JobReader} reads them, every default written out. */
 public final class JobWriter {
@@ -20,6 +21,11 @@ public final class JobWriter {
             case Work.Indexed indexed ->
                 json.put("command", indexed.command())
                         .put("array", indexed.range().toString());
+            case Work.Single single -> json.put("command", single.command());
+            case Work.Combinations combinations -> {
+                var matrix = json.put("command", combinations.command()).putObject("matrix");
+                combinations.matrix().values().forEach((name, values) -> values.forEach(matrix.putArray(name)::add));
+            }
             case Work.Listed listed -> {
                 var tasks = json.putArray("tasks");
                 listed.commands().forEach(tasks::add);
@@ -51,6 +57,28 @@ public final class JobWriter {
             job.after().forEach(after::add);
         }
         job.forgetAfterSeconds().ifPresent(seconds -> json.put("forgetAfterSeconds", seconds));
+        if (job.priority() != 0) {
+            json.put("priority", job.priority());
+        }
+        if (job.gang()) {
+            json.put("gang", true);
+        }
+        job.unreachable().write(json);
+        return json;
+    }
+
+    /** Writes the jobs of one workflow as {@link WorkflowReader} reads them. */
+    public static ObjectNode writeWorkflow(String id, List<JobDefinition> steps) {
+        var json = JsonText.object().put("id", id);
+        var shared = List.of("role", "forgetAfterSeconds");
+        json.setAll(write(steps.getFirst()).retain(shared));
+        var array = json.putArray("steps");
+        for (var job : steps) {
+            var step = job.step().orElseThrow().toJson();
+            step.setAll(write(job).remove(shared));
+            step.remove("id");
+            array.add(step);
+        }
         return json;
     }
 

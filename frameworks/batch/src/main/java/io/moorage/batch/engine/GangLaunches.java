@@ -1,0 +1,94 @@
+package io.moorage.batch.engine;
+
+import io.moorage.api.Offer;
+import io.moorage.api.TaskInfo;
+import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.JobLimits;
+import io.moorage.batch.model.JobWriter;
+import io.moorage.workload.Turn;
+import io.moorage.workload.gang.Assignment;
+import io.moorage.workload.gang.Gang;
+import io.moorage.workload.gang.GangPlacer;
+import io.moorage.workload.gang.Member;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The gang jobs that are ready to start. */
+final class GangLaunches {
+    /** An estimate of the encoded size of one input. */
+    private static final int INPUT_CHARS = 128;
+
+    private final BatchState state;
+    private final GangPlacer placer = new GangPlacer(this::launch);
+    private final Set<Job> ready = new LinkedHashSet<>();
+    private long launchedChars;
+
+    GangLaunches(BatchState state) {
+        this.state = state;
+    }
+
+    /** Estimates the size of the task descriptions of all members. */
+    static long chars(JobDefinition gang) {
+        var json = JobWriter.write(gang);
+        return json.path("tasks").toString().length()
+                + (long) json.without("tasks").toString().length() * gang.tasks();
+    }
+
+    GangPlacer placer() {
+        return placer;
+    }
+
+    boolean isEmpty() {
+        return ready.isEmpty();
+    }
+
+    /** Sets whether a gang takes part in the next offers. */
+    void set(Turn turn, Job job, boolean wanted) {
+        if (wanted && ready.add(job)) {
+            placer.submit(turn, gang(job));
+        } else if (!wanted && ready.remove(job)) {
+            placer.cancel(turn, job.id());
+        }
+    }
+
+    void clear(Turn turn) {
+        List.copyOf(ready).forEach(job -> set(turn, job, false));
+    }
+
+    /** Launches the gangs that fit, and returns the other offers. */
+    List<Offer> offered(Turn turn, List<Offer> offers) {
+        launchedChars = 0;
+        return state.liveCount() < JobLimits.LIVE_MAX ? placer.offered(turn, offers) : offers;
+    }
+
+    private static Gang gang(Job job) {
+        var members = IntStream.range(0, job.tasks())
+                .mapToObj(rank -> new Member("rank", rank, job.definition().spec(), 1))
+                .toList();
+        return new Gang(job.id(), job.definition().priority(), members, Map.of());
+    }
+
+    private List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> members) {
+        var job = state.job(gang.id()).orElseThrow();
+        ready.remove(job);
+        var launches = new Launches(state, turn);
+        var tasks = new ArrayList<TaskInfo>();
+        for (var member : members) {
+            tasks.add(launches.launch(job, member.rank(), member.agentId(), member.location(), variables -> {
+                variables.putAll(member.variables(members));
+                return member.task(variables);
+            }));
+        }
+        long inputs =
+                tasks.getFirst().files().map(files -> files.inputs().size()).orElse(0);
+        launchedChars += chars(job.definition()) + inputs * tasks.size() * INPUT_CHARS;
+        if (launchedChars > JobLimits.GANG_CHARS_MAX) {
+            clear(turn); // The others go into the next batch.
+        }
+        return tasks;
+    }
+}

@@ -1,0 +1,103 @@
+package io.moorage.batch.engine;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.TaskFiles;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.JobLimits;
+import io.moorage.workload.Turn;
+import io.moorage.workload.spec.TaskBuilder;
+import io.moorage.workload.spec.TaskCommand;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Records the launches of one turn and builds their tasks. */
+final class Launches {
+    private final BatchState state;
+    private final Turn turn;
+    private final Map<Job, Optional<TaskFiles>> files = new HashMap<>();
+    private int paths;
+
+    Launches(BatchState state, Turn turn) {
+        this.state = state;
+        this.turn = turn;
+    }
+
+    /** Returns whether more tasks may be launched in this turn. */
+    boolean hasRoom() {
+        return state.liveCount() < JobLimits.LIVE_MAX && paths < JobLimits.LIVE_INPUTS_MAX / 2;
+    }
+
+    /** Launches one task. The function starts its description from the job's variables, to which it may add. */
+    TaskInfo launch(
+            Job job,
+            int ordinal,
+            AgentId agentId,
+            Map<String, String> location,
+            Function<Map<String, String>, TaskBuilder> builder) {
+        int launch = state.nextLaunch(job, ordinal);
+        var taskId = job.taskId(ordinal, launch);
+        state.launched(
+                job,
+                new LiveTask(
+                        taskId,
+                        job.id(),
+                        ordinal,
+                        launch,
+                        agentId,
+                        location,
+                        turn.now(),
+                        false,
+                        LiveTask.Condition.STAGING,
+                        Optional.empty()));
+        var task = builder.apply(variables(job, ordinal, taskId))
+                .command(TaskCommand.ofShell(command(job.definition(), ordinal)))
+                .build(taskId, job.id(), agentId);
+        var limit = job.definition().timeoutSeconds();
+        if (limit.isEmpty() && job.definition().step().isEmpty()) {
+            return task;
+        }
+        // The agent enforces the limit too, because no kill reaches it during a partition.
+        return task.toBuilder()
+                .maxCompletionTime(limit.map(Duration::ofSeconds))
+                .files(job.definition().step().flatMap(step -> filesOf(job)))
+                .build();
+    }
+
+    private Optional<TaskFiles> filesOf(Job step) {
+        var exchanged = files.computeIfAbsent(step, new StepFiles(state)::of);
+        paths += exchanged
+                .map(both -> both.inputs().size() + both.outputs().size())
+                .orElse(0);
+        return exchanged;
+    }
+
+    /** A step starts in its sandbox in Docker too, so that the relative paths of its files mean the same. */
+    private static String command(JobDefinition job, int ordinal) {
+        var line = job.work().command(ordinal);
+        boolean enterSandbox = job.step().isPresent()
+                && job.spec().image().isPresent()
+                && job.spec().container().orElseThrow().parameters().stream()
+                        .noneMatch(option -> option.key().equals("workdir"));
+        return enterSandbox ? "cd \"$MESOS_SANDBOX\" || exit; " + line : line;
+    }
+
+    private static Map<String, String> variables(Job job, int ordinal, TaskId taskId) {
+        var work = job.definition().work();
+        var variables = new HashMap<>(work.parameters(ordinal));
+        variables.put("MOORAGE_JOB", job.id());
+        variables.put("MOORAGE_INDEX", Integer.toString(work.range().index(ordinal)));
+        variables.put("MOORAGE_COUNT", Integer.toString(job.tasks()));
+        variables.put("MOORAGE_TRY", Integer.toString(job.tries(ordinal) + 1));
+        variables.put("MOORAGE_TASK_ID", taskId.value());
+        job.definition().step().ifPresent(step -> {
+            variables.put("MOORAGE_WORKFLOW", step.workflow());
+            variables.put("MOORAGE_STEP", step.name());
+        });
+        return variables;
+    }
+}

@@ -1,0 +1,111 @@
+package io.moorage.batch.engine;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.workload.offer.AgentOffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the agents on which a waiting job will fit once the tasks of lower priority have finished. Launching no more of
+ * those tasks there keeps small tasks from starving large tasks and gangs. A job that would still not fit holds nothing.
+ */
+final class PriorityHolds {
+    /** How long unused resources are assumed to stay free. They are offered again sooner than this. */
+    private static final Duration FREE_FOR = Duration.ofSeconds(20);
+
+    private final BatchState state;
+    private final Map<Place, Seen> seen = new LinkedHashMap<>();
+    /** After the last lower task, a gang needs time to receive all its offers together. */
+    private final Map<Job, Instant> heldUntil = new HashMap<>();
+
+    /** An agent in one role. */
+    record Place(AgentId agentId, Role role) {
+        static Place of(AgentOffer offer) {
+            return new Place(offer.agentId(), offer.role());
+        }
+    }
+
+    private record Seen(AgentOffer offer, Instant at) {}
+
+    PriorityHolds(BatchState state) {
+        this.state = state;
+    }
+
+    void observe(List<AgentOffer> offers, Instant now) {
+        offers.forEach(offer -> seen.put(Place.of(offer), new Seen(offer, now)));
+        heldUntil.values().removeIf(now::isAfter);
+    }
+
+    void clear() {
+        seen.clear();
+        heldUntil.clear();
+    }
+
+    /** Returns the places that jobs of one priority hold, given the offers of the current round. */
+    Map<Place, Job> of(List<Job> jobs, List<AgentOffer> offers, Instant now) {
+        var held = new HashMap<Place, Job>();
+        var lower = jobs.isEmpty()
+                ? Map.<Place, Resources>of()
+                : usedBelow(jobs.getFirst().definition().priority());
+        for (var job : jobs) {
+            var places = job.definition().gang()
+                    ? seen.keySet()
+                    : offers.stream().map(Place::of).toList();
+            var fitting = fitting(job, places, lower, now);
+            if (fitting.stream().anyMatch(lower::containsKey)) {
+                heldUntil.put(job, now.plus(FREE_FOR));
+            }
+            if (heldUntil.containsKey(job)) {
+                fitting.forEach(place -> held.putIfAbsent(place, job));
+            }
+        }
+        return held;
+    }
+
+    /** Returns one place for each task that would fit, or none if only a part of a gang would. */
+    private List<Place> fitting(Job job, Collection<Place> places, Map<Place, Resources> lower, Instant now) {
+        var spec = job.definition().spec();
+        boolean gang = job.definition().gang();
+        var candidate = TaskPlacement.candidate(job, List.of());
+        var found = new ArrayList<Place>();
+        for (var place : places) {
+            var last = seen.get(place);
+            if (last == null || !place.role().equals(spec.claim().role())) {
+                continue;
+            }
+            var free = last.offer().free(spec.claim());
+            long room = gang ? Math.min(job.tasks(), free.ports().count()) : 1;
+            var left = (now.isAfter(last.at().plus(FREE_FOR)) ? Resources.NONE : free)
+                    .plus(lower.getOrDefault(place, Resources.NONE));
+            for (; room > 0 && TaskPlacement.fits(candidate, last.offer().withRemaining(left)); room--) {
+                candidate.place(last.offer());
+                left = left.minus(spec.sizes().toResources());
+                found.add(place);
+            }
+        }
+        return gang && found.size() < job.tasks() ? List.of() : found;
+    }
+
+    private Map<Place, Resources> usedBelow(int priority) {
+        var used = new HashMap<Place, Resources>();
+        for (var job : state.jobs()) {
+            var definition = job.definition();
+            if (definition.priority() < priority && !job.live().isEmpty()) {
+                var each = definition.spec().sizes().toResources();
+                job.live().stream()
+                        .filter(task -> !task.unreachable())
+                        .forEach(task ->
+                                used.merge(new Place(task.agentId(), definition.role()), each, Resources::plus));
+            }
+        }
+        return used;
+    }
+}
