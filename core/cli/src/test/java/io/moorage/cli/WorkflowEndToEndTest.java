@@ -27,20 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("scenarios")
 @Timeout(120)
 class WorkflowEndToEndTest {
-    private static final String TRANSFER = """
-            id: %s
-            cpus: 0.1
-            mem: 32
-            container: %s
-            steps:
-              - name: make
-                command: umask 077; mkdir out; head -c 20000000 /dev/urandom > out/data; md5sum out/data > sum
-                outputs: [out, sum]
-              - name: check
-                after: [make]
-                command: cd inputs/make && md5sum -c sum && echo writable > out/data
-            """;
-
     private static RealUp up;
     private static TokenHolder operator;
     private static TokenHolder tenant;
@@ -159,10 +145,22 @@ class WorkflowEndToEndTest {
     }
 
     private static void transfer(String id, String container) throws Exception {
+        var definition = """
+            id: %s
+            cpus: 0.1
+            mem: 32
+            container: %s
+            steps:
+              - name: make
+                command: umask 077; mkdir out; head -c 20000000 /dev/urandom > out/data; md5sum out/data > sum
+                outputs: [out, sum]
+              - name: check
+                after: [make]
+                command: cd inputs/make && md5sum -c sum && echo writable > out/data
+            """.formatted(id, container);
         moor(
                 "run",
-                Files.writeString(up.home().resolve(id + ".yaml"), TRANSFER.formatted(id, container))
-                        .toString());
+                Files.writeString(up.home().resolve(id + ".yaml"), definition).toString());
         checkOnOtherAgent(id);
         assertThat(result(id + "--check").path("agentId"))
                 .isNotEqualTo(result(id + "--make").path("agentId"));

@@ -72,8 +72,7 @@ class RandomWalkTest {
                             .maxCompletionTime()
                             .map(world.now().minusMillis(30)::plus)
                             .orElse(Instant.MAX));
-            if (world.now().isAfter(deadline)
-                    && !world.up(task.info().agentId())) {
+            if (world.now().isAfter(deadline) && !world.up(task.info().agentId())) {
                 host.end(task, TaskState.TASK_KILLED, Optional.empty());
             }
         }
