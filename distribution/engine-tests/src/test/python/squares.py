@@ -18,7 +18,7 @@ def square(number):
     return number * number
 
 
-@ray.remote(resources={"node:__internal_head__": 0.01})
+@ray.remote(num_cpus=0, resources={"node:__internal_head__": 0.01})
 class Total:
     value = 0
 

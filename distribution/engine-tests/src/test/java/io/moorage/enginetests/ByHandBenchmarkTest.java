@@ -110,7 +110,7 @@ class ByHandBenchmarkTest {
         var checks = new ArrayList<Shell.Job>();
         for (var task : copies) {
             bed.shell.start("cd $MESOS_SANDBOX; exec setsid sh -e .engine/command", task);
-            checks.add(bed.shell.start("cd $MESOS_SANDBOX; until sh -e .engine/ready; do sleep 0.25; done", task));
+            checks.add(bed.shell.start("cd $MESOS_SANDBOX; until sh -e .engine/ready; do sleep 0.5; done", task));
         }
         for (var check : checks) {
             check.expect(0);

@@ -17,10 +17,7 @@ class HadoopTest {
     void shouldCountWordsThroughFaults() throws Exception {
         try (var bed = new Testbed("hadoop")) {
             // given a running job
-            var hadoop = bed.run(
-                    Example.of("hadoop")
-                            .with(
-                                    "{'config': {'conf/yarn-site.xml': {'yarn.am.liveness-monitor.expiry-interval-ms': 60000}}}"));
+            var hadoop = bed.run(Example.of("hadoop"));
             var job = hadoop.client("resourcemanager", PUT_WORDS + "; " + WORD_COUNT);
             var apps = hadoop.endpoint("dashboard") + "/ws/v1/cluster/apps";
             job.await(

@@ -40,6 +40,11 @@ class RayTest {
             // then
             assertThat(job.expect(0)).contains("sum=328350");
             bed.await("idle workers to leave", () -> ray.tasks("worker").isEmpty());
+            assertThat(bed.get(Testbed.API + "/tasks?partial=true")
+                            .path("tasks")
+                            .findValuesAsText("state"))
+                    .filteredOn("TASK_FINISHED"::equals)
+                    .hasSizeGreaterThanOrEqualTo(2);
             assertThat(ray.client(
                                     "head",
                                     "bin/run python -c 'import ray; print(ray.get(ray.remote(num_cpus=0, num_gpus=1)(lambda: ray.get_gpu_ids()).remote()))'")

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** A master and an agent in a network namespace that has only loopback. One testbed runs at a time. */
 final class Testbed implements AutoCloseable {
-    private static final String API = "http://127.0.0.1:5050";
+    static final String API = "http://127.0.0.1:5050";
     static final String CLUSTERS = API + "/moorage/v1/workloads/engine";
 
     final Shell shell;

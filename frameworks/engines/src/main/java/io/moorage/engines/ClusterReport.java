@@ -105,7 +105,9 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
             return Optional.of("The agent of %s is unreachable".formatted(name));
         }
         return switch (task.goal()) {
-            case DRAIN -> Optional.of("Decommissioning " + name + elapsed);
+            case DRAIN ->
+                Optional.of("Decommissioning " + name + elapsed
+                        + (seconds < 60 ? "" : "; scale with --force to stop it now"));
             case STOP -> Optional.of("Stopping " + name);
             case RUN ->
                 task.ready()

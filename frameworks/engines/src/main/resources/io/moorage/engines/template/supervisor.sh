@@ -59,7 +59,7 @@ install_engine() {
 # Waits for readiness and then runs the monitor. Returns the task's exit code.
 watch_engine() {
   if [ -e .engine/ready ]; then
-    timeout "$ENGINE_READY_SECONDS" sh -c 'until sh -e .engine/ready >.engine/ready.log 2>&1; do sleep 0.25; done' ||
+    timeout "$ENGINE_READY_SECONDS" sh -c 'until sh -e .engine/ready >.engine/ready.log 2>&1; do sleep 0.5; done' ||
       { cat .engine/ready.log >&2 && return 73; }
   fi
   report 0

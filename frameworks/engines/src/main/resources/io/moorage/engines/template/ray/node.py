@@ -48,8 +48,8 @@ def constrained(group, kind):
 
 def missing_workers(groups, capacities):
     """Packs groups of requests first-fit, and counts the workers to add. Requests that fit no worker are ignored."""
-    memory = int(env["WORKER_MEM"]) * 2**20 * 0.7
-    worker = {"CPU": int(env["WORKER_CPUS"]), "GPU": int(env["WORKER_GPUS"]), "memory": memory}
+    cpus, gpus, mem = (int(env.get("WORKER_" + name, env[name])) for name in ("CPUS", "GPUS", "MEM"))
+    worker = {"CPU": cpus, "GPU": gpus, "memory": mem * 2**20 * 0.7}  # The object store has the rest by default.
     nodes = [collections.Counter(dict(capacity)) for capacity in capacities]
     for group in groups:
         bundles = [collections.Counter(dict(request.resources_bundle)) for request in group]
