@@ -113,6 +113,19 @@ export interface Explanation {
   nextTryAt?: string;
   sentences: string[];
   agents: { agentId: string; host: string; at: string; reason?: string; sentence?: string }[];
+  failingChecks?: string[];
+  failedDeployment?: { version: string; message: string };
+  deployment?: {
+    id: string;
+    state: string;
+    step: number;
+    currentStep: number;
+    totalSteps: number;
+    canary: boolean;
+    available: number;
+    goal: number;
+    deadline?: string;
+  };
   lastExits: { taskId: string; agentId: string; host: string; state: string; message: string; at: string; sentence: string }[];
 }
 
@@ -375,6 +388,8 @@ export const actions = {
   create: (definition: unknown) => call('POST', '/v2/apps', definition),
   scale: (id: string, instances: number, forced: boolean) => call('PUT', appPath(id) + force(forced), { instances }),
   restart: (id: string, forced: boolean) => call('POST', appPath(id) + '/restart' + force(forced)),
+  rollBack: (id: string) => call('POST', `/v2/rollback${encodeURI(id)}`),
+  control: (deploymentId: string, command: string) => call('POST', `/v2/deployments/${deploymentId}/${command}`),
   remove: (id: string) => call('DELETE', appPath(id)),
   kill: (id: string, taskId: string) => call('DELETE', `${appPath(id)}/tasks/${encodeURIComponent(taskId)}`),
 };

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { since, taskName } from './amounts';
 import { type App, type AppTask, actions } from './api';
+import { Deployment, RollbackButton } from './deployment';
 import { Explain } from './explain';
 import { type View, focus } from './live';
 import { Badge, type Deed, Outcome, Table, confirm, taskTone, taskWord, useDeed, useNow } from './pieces';
@@ -40,6 +41,7 @@ export function ServicePage({ view, id }: { view: View; id: string }) {
       </div>
       <Why explanation={explanation} />
       {explanation?.waiting ? <Explain plugin="service" id={app.id} /> : null}
+      {explanation && <Deployment app={app} explanation={explanation} deed={deed} />}
       <Controls app={app} deed={deed} />
       <Outcome deed={deed} />
       <h2>Tasks</h2>
@@ -93,6 +95,7 @@ function Controls({ app, deed }: { app: App; deed: Deed }) {
       <button type="button" disabled={deed.busy} onClick={() => deed.run('Restart', (forced) => actions.restart(app.id, forced))}>
         Restart
       </button>
+      <RollbackButton app={app} deed={deed} />
       <button
         type="button"
         class="danger"

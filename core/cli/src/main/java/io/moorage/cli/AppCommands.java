@@ -47,9 +47,16 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
                 .formatted(TaskResources.of(app.json()).summary()));
         verb.say("  changed     %s; instances replaced %s"
                 .formatted(Words.relative(app.version(), verb.now()), Words.relative(app.configVersion(), verb.now())));
+        app.explanation().deployment().ifPresent(open -> verb.say("  deployment  " + open.summary()));
+        app.explanation()
+                .failedDeployment()
+                .ifPresent(failed -> verb.say("  failed      version %s: %s"
+                        .formatted(
+                                failed.path("version").asText(),
+                                failed.path("message").asText())));
         app.explanation().sentences().stream().skip(1).forEach(sentence -> verb.say("  reason      " + sentence));
         app.explanation().nextTryAt().ifPresent(at -> verb.say("  next retry  " + Words.relative(at, verb.now())));
-        tasks(app.tasks());
+        tasks(app);
         exits(exits, stderr);
     }
 
@@ -165,8 +172,9 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
             App after = options.detach() ? services.app(id()).orElse(found) : following.until(id(), options.timeout());
             verb.answer(after.json());
             if (!options.detach()) {
-                verb.say("%s is running: %d of %s."
-                        .formatted(after.id(), after.running(), Words.count(after.instances(), "instance")));
+                verb.say(after.onHold()
+                        .orElseGet(() -> "%s is running: %d of %s."
+                                .formatted(after.id(), after.running(), Words.count(after.instances(), "instance"))));
             }
         }
     }
@@ -187,7 +195,8 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
         return new Sandbox(services.master(), services.frameworkId(), exit.taskId(), Optional.of(exit.agentId()));
     }
 
-    private void tasks(List<Task> tasks) {
+    private void tasks(App app) {
+        var tasks = app.tasks();
         if (tasks.isEmpty()) {
             return;
         }
@@ -195,7 +204,7 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
         for (Task task : tasks) {
             table.row(
                     task.name(),
-                    task.state(),
+                    task.state() + (app.explanation().outdated(task) ? " (old)" : ""),
                     task.health(),
                     task.host(),
                     task.ports(),

@@ -139,6 +139,13 @@ public final class Moor {
         verbs.put("exec", ExecVerb::new);
         verbs.put("scale", ScaleVerb::new);
         verbs.put("restart", RestartVerb::new);
+        verbs.put("deployments", DeploymentsVerb::new);
+        verbs.put("history", HistoryVerb::new);
+        verbs.put("diff", DiffVerb::new);
+        verbs.put("rollback", RollbackVerb::new);
+        verbs.put("promote", DeploymentControlVerb.Promote::new);
+        verbs.put("pause", DeploymentControlVerb.Pause::new);
+        verbs.put("resume", DeploymentControlVerb.Resume::new);
         verbs.put("kill", KillVerb::new);
         verbs.put("rm", RmVerb::new);
         verbs.put("explain", ExplainVerb::new);

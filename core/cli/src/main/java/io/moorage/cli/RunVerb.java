@@ -8,10 +8,12 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.definition.Definition;
 import io.moorage.cli.definition.DefinitionFile;
+import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -49,6 +51,12 @@ final class RunVerb extends AskingVerb {
             paramLabel = "SECONDS",
             description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 60;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "TIME",
+            description = "how long a service's new instances must stay up (default: MOOR_WATCH, or 3s)")
+    private Optional<String> watch = Optional.empty();
 
     RunVerb(Surroundings surroundings) {
         super(surroundings);
@@ -92,7 +100,7 @@ final class RunVerb extends AskingVerb {
 
     private List<Submission> submissions(List<Definition> definitions) {
         var master = master();
-        var options = new Submission.Options(detach, force, replace, Duration.ofSeconds(timeoutSeconds));
+        var options = new Submission.Options(detach, force, replace, Duration.ofSeconds(timeoutSeconds), watchTime());
         var byKind = definitions.stream()
                 .collect(Collectors.groupingBy(
                         Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
@@ -106,6 +114,15 @@ final class RunVerb extends AskingVerb {
                             ? new KindRun(this, master, definition, options, siblings.keySet())
                             : adapter.submission(definition, options, siblings));
         }
-        return submissions;
+        return JointDeployment.combine(master, options, submissions);
+    }
+
+    private Duration watchTime() {
+        var text = watch.or(() -> surroundings().variable("MOOR_WATCH")).orElse("3s");
+        return Words.parsedDuration(text)
+                .orElseThrow(() -> FailedException.usage(
+                        "Invalid value for --watch or MOOR_WATCH: '%s'.".formatted(text),
+                        "Expected a number followed by s, m or h.",
+                        "moor run FILE --watch 10s"));
     }
 }

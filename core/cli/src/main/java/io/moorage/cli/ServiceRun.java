@@ -9,6 +9,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.definition.Definition;
 import io.moorage.cli.definition.Rejections;
 import io.moorage.cli.service.App;
+import io.moorage.cli.service.AppDeployment;
 import io.moorage.cli.service.Cluster;
 import io.moorage.cli.service.FieldDiff;
 import io.moorage.cli.service.Following;
@@ -88,7 +89,7 @@ final class ServiceRun implements Submission {
         never = Cluster.read(master).neverFits(merged());
         if (current.isEmpty()) {
             response = check(services.create(definition.json())).json();
-            verb.say("Created %s.".formatted(id));
+            printSubmitted();
         } else {
             var plan = dryRun();
             response = check(
@@ -96,12 +97,35 @@ final class ServiceRun implements Submission {
                                     ? services.replace(id, definition.json(), options.force())
                                     : services.update(id, definition.json(), options.force()))
                     .json();
-            boolean unchanged =
-                    response.path("version").equals(current.get().json().get("version"));
-            verb.say((unchanged ? "No changes to %s." : "Changed %s.").formatted(id));
+            printSubmitted();
             plan.ifPresent(this::printRetained);
         }
         warnOfIgnoredMappings();
+    }
+
+    Definition definition() {
+        return definition;
+    }
+
+    /** Takes the place of {@link #submit} after a joint deployment has started. Returns the app's step in it. */
+    int submittedJointly(Cluster cluster) {
+        never = cluster.neverFits(merged());
+        var app = services.app(id);
+        response = app.map(App::json).orElse(response);
+        printSubmitted();
+        warnOfIgnoredMappings();
+        return app.flatMap(known -> known.explanation().deployment())
+                .map(AppDeployment::step)
+                .orElse(0);
+    }
+
+    private void printSubmitted() {
+        verb.say(current.map(
+                        before -> response.path("version").equals(before.json().get("version"))
+                                ? "No changes to %s."
+                                : "Changed %s.")
+                .orElse("Created %s.")
+                .formatted(id));
     }
 
     @Override
@@ -131,7 +155,12 @@ final class ServiceRun implements Submission {
             verb.say("Check progress with 'moor describe %s%s'.".formatted(id, verb.sameMaster()));
             return services.app(id).map(App::json).orElse(response);
         }
-        App app = following.until(id, options.timeout());
+        App app = following.until(
+                id, options.timeout(), options.watch(), response.path("version").asText());
+        if (app.onHold().isPresent()) {
+            verb.say(app.onHold().get());
+            return app.json();
+        }
         verb.say("%s is running: %d of %s%s."
                 .formatted(
                         id, app.running(), Words.count(app.instances(), "instance"), app.checked() ? ", healthy" : ""));

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** The steps of {@code moor run} for one definition. Steps print text and return the result for JSON output. */
 interface Submission {
     /** The command line flags that apply to every definition in a file. */
-    record Options(boolean detach, boolean force, boolean replace, Duration timeout) {}
+    record Options(boolean detach, boolean force, boolean replace, Duration timeout, Duration watch) {}
 
     /** Fails if the master would reject the definition. Changes nothing. */
     void validate();

@@ -90,6 +90,38 @@ class RunEndToEndTest {
     }
 
     @Test
+    void shouldFailForACrashAfterStartingAndRollBack() throws IOException {
+        var app = "{id: crash, cmd: '%s', cpus: 0.01, mem: 16, backoffSeconds: 0}";
+        assertThat(run(app.formatted("sleep 600")).errors()).isEmpty();
+
+        var crash = run(app.formatted("sleep 0.2; exit 3"), "--watch", "30s");
+
+        assertThat(crash.exitCode()).isEqualTo(1);
+        assertThat(crash.errors()).contains("exit code 3", "moor rollback /crash");
+        assertThat(up.terminal().run("history", "crash").output()).contains("healthy", "cmd");
+        assertThat(up.terminal().run("diff", "crash").output()).contains("~ cmd: \"sleep 600\" -> ");
+        assertThat(up.terminal().run("rollback", "crash").output()).contains("/crash is running: 1 of 1");
+        assertThat(get("/v2/apps/crash").json().at("/app/cmd").asText()).isEqualTo("sleep 600");
+    }
+
+    @Test
+    void shouldDeployAGroupInOrderAndWaitForPromotion() throws IOException {
+        var group =
+                "{id: shop, groups: [{id: front, dependencies: [../db], apps: [{id: web, %1$s}]}], apps: [{id: db, %1$s, upgradeStrategy: {canaries: 1, minHealthySeconds: 0}}]}";
+        assertThat(run(group.formatted("cmd: sleep 600, cpus: 0.01, mem: 16")).errors())
+                .isEmpty();
+
+        assertThat(run(group.formatted("cmd: sleep 601")).output()).contains("moor promote /shop/db");
+
+        assertThat(up.terminal().run("deployments").output()).contains("1 of 1 canaries", "waiting for earlier steps");
+        assertThat(up.terminal().run("describe", "db").output()).contains("awaiting promotion", "(old)");
+        assertThat(up.terminal().run("pause", "db").output()).contains("moor resume /shop/db");
+        assertThat(up.terminal().run("resume", "db").output()).contains("moor promote /shop/db");
+        assertThat(up.terminal().run("promote", "db").output()).contains("/shop/db is running");
+        assertThat(get("/v2/apps/shop/front/web").json().at("/app/deployments")).isEmpty();
+    }
+
+    @Test
     void shouldNameRetainedFieldsAndResetThemOnRequest() throws IOException {
         run("{id: kept, cmd: x, instances: 0, env: {A: b}}");
         var shorter = "{id: kept, cmd: x, instances: 0}";

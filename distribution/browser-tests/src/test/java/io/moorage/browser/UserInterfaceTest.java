@@ -81,6 +81,31 @@ class UserInterfaceTest extends PageTest {
     }
 
     @Test
+    void shouldPausePromoteAndRollBackADeployment() throws IOException {
+        // given
+        openService("/canary", sleeper("/canary", 2));
+        up.running("/canary", 2);
+        var command = up.app("/canary").get("cmd");
+        up.put(
+                "/v2/apps/canary",
+                "{\"cmd\": \"sleep 7200\", \"upgradeStrategy\": {\"canaries\": 1, \"minHealthySeconds\": 0}}");
+        assertThat(page.getByTestId("deployment")).containsText("1 of 1 canaries available");
+
+        // when
+        button("Pause").click();
+        button("Resume").click();
+        button("Promote").click();
+        assertThat(page.getByTestId("deployment")).hasCount(0);
+        button("Roll back").click();
+        button("Roll back service").click();
+
+        // then
+        up.await(
+                "the first command is restored",
+                () -> command.equals(up.app("/canary").get("cmd")));
+    }
+
+    @Test
     void shouldShowThatChangesGoIntoTheRing() throws IOException {
         // given
         page.navigate(up.url());

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** One workload definition from a file. */
-public record Definition(Kind kind, ObjectNode json, String file, SourceMap source) {
+/** One workload definition from a file, with the settings of the enclosing groups that have any. */
+public record Definition(Kind kind, ObjectNode json, String file, SourceMap source, List<JsonNode> groups) {
     /** The formats whose fields the CLI knows. */
     public enum Kind {
         SERVICE,

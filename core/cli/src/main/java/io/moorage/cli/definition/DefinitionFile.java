@@ -2,6 +2,7 @@ package io.moorage.cli.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Json;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
@@ -21,6 +22,8 @@ public final class DefinitionFile {
     private final SourceMap source = new SourceMap();
     private final FieldCatalog catalog = new FieldCatalog(source, this::warn);
     private final List<Definition> definitions = new ArrayList<>();
+
+    private final List<JsonNode> enclosingGroups = new ArrayList<>();
 
     private DefinitionFile(String file, Consumer<String> warnings) {
         this.file = file;
@@ -81,16 +84,22 @@ public final class DefinitionFile {
 
     private void collectGroup(JsonNode group, String parent) {
         catalog.checkKeys(group, GROUP_KEYS, "");
-        for (var key : List.of("pods", "enforceRole")) {
+        for (var key : List.of("pods")) {
             if (!group.path(key).isEmpty() || group.path(key).asBoolean()) {
                 throw new InvalidTextException(
                         source.line(group, key), "'%s' is not supported in a group".formatted(key));
             }
         }
-        if (!group.path("dependencies").isEmpty()) {
-            warn(source.line(group, "dependencies"), "The group's 'dependencies' do not affect the start order.");
-        }
+
         var path = resolve(parent, group.path("id").asText(""));
+        int depth = enclosingGroups.size();
+        if (!group.path("dependencies").isEmpty() || group.path("enforceRole").asBoolean()) {
+            var settings = Json.object().put("id", path);
+            Stream.of("dependencies", "enforceRole")
+                    .filter(group::hasNonNull)
+                    .forEach(key -> settings.set(key, group.get(key)));
+            enclosingGroups.add(settings);
+        }
         for (var key : GROUP_MEMBERS) {
             var members = group.path(key);
             if (key.equals("groups")
@@ -101,11 +110,12 @@ public final class DefinitionFile {
                 collect(members, path, source.line(group, key));
             }
         }
+        enclosingGroups.subList(depth, enclosingGroups.size()).clear();
     }
 
     private void add(ObjectNode json, String group) {
         var kind = Definition.Kind.of(json);
-        var definition = new Definition(kind, json, file, source);
+        var definition = new Definition(kind, json, file, source, List.copyOf(enclosingGroups));
         catalog.apply(kind, json);
         if (kind == Definition.Kind.SERVICE) {
             if (!json.path("id").isTextual() || json.get("id").asText().isBlank()) {

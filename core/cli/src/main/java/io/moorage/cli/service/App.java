@@ -3,6 +3,7 @@ package io.moorage.cli.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import java.util.List;
+import java.util.Optional;
 
 /** One app as {@code /v2/apps} shows it. */
 public record App(JsonNode json) {
@@ -82,5 +83,14 @@ public record App(JsonNode json) {
     /** Whether all that is wanted is there, of this version, and works. */
     public boolean settled() {
         return !deploying() && staged() == 0 && running() == instances() && (!checked() || healthy() == instances());
+    }
+
+    /** Returns the outcome to print after following a deployment that is waiting for the user. */
+    public Optional<String> onHold() {
+        return explanation()
+                .deployment()
+                .flatMap(open -> open.awaitedCommand()
+                        .map(command -> "%s is %s. Continue with 'moor %s %s', or undo with 'moor rollback %s'."
+                                .formatted(id(), open.summary(), command, id(), id())));
     }
 }

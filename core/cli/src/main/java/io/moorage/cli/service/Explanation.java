@@ -3,6 +3,7 @@ package io.moorage.cli.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.text.Words;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,5 +78,29 @@ public record Explanation(JsonNode json) {
                 .filter(sentence -> !sentence.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    public Optional<AppDeployment> deployment() {
+        return json.optional("deployment").map(AppDeployment::new);
+    }
+
+    public List<String> failingChecks() {
+        return json.path("failingChecks").valueStream().map(JsonNode::asText).toList();
+    }
+
+    public boolean outdated(Task task) {
+        return json.path("outdatedTasks")
+                .valueStream()
+                .anyMatch(id -> id.asText().equals(task.id()));
+    }
+
+    /** Returns how long the youngest instance has been working. An older master does not report it. */
+    Optional<Duration> shortestUptime() {
+        return json.optional("shortestUptimeMillis").map(millis -> Duration.ofMillis(millis.asLong()));
+    }
+
+    /** Returns the {@code version} and {@code message} of a recently failed deployment. */
+    public Optional<JsonNode> failedDeployment() {
+        return json.optional("failedDeployment");
     }
 }

@@ -56,14 +56,15 @@ public final class FieldDiff {
             shown.properties().removeIf(field -> !given.has(field.getKey()));
             return between(Json.object(), shown);
         }
+        return ofComplete(response.path("before"), response.path("after"));
+    }
+
+    static List<Entry> ofComplete(JsonNode before, JsonNode after) {
         var diff = new FieldDiff(true);
         var fields = new LinkedHashSet<String>();
-        response.path("after").fieldNames().forEachRemaining(fields::add);
-        response.path("before").fieldNames().forEachRemaining(fields::add);
-        fields.forEach(field -> diff.compare(
-                field,
-                response.path("before").path(field),
-                response.path("after").path(field)));
+        after.fieldNames().forEachRemaining(fields::add);
+        before.fieldNames().forEachRemaining(fields::add);
+        fields.forEach(field -> diff.compare(field, before.path(field), after.path(field)));
         return List.copyOf(diff.entries);
     }
 

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows one app until it is as it is wanted, and says each thing once as it happens. The master's events say when to look
@@ -35,6 +37,7 @@ public final class Following implements AutoCloseable {
     private Instant waitingSaidAt = Instant.MIN;
     private String waitingSaid = "";
     private int exitsSeen;
+    private List<String> failingChecks = List.of();
 
     private Following(Services services, Optional<EventStream> events, Consumer<String> say) {
         this.services = services;
@@ -66,6 +69,17 @@ public final class Following implements AutoCloseable {
      * @return the app as it settled
      */
     public App until(String appId, Duration patience) throws InterruptedException {
+        return until(appId, patience, Duration.ZERO, "");
+    }
+
+    /**
+     * Follows the app until it has settled or its deployment waits for the user.
+     *
+     * @param watch how long every instance must have been working
+     * @param version the version being deployed; if empty, the version seen first
+     */
+    public App until(String appId, Duration patience, Duration watch, String version) throws InterruptedException {
+        String deployed = version;
         long changedAt = System.nanoTime();
         var outage = new Outage(services.master(), patience, say);
         while (true) {
@@ -77,17 +91,55 @@ public final class Following implements AutoCloseable {
             if (tell(app)) {
                 changedAt = System.nanoTime();
             }
-            if (app.settled()) {
+            deployed = deployed.isEmpty() ? app.version() : deployed;
+            checkDeployment(app, deployed);
+            if (app.onHold().isPresent()
+                    || (app.settled()
+                            && app.explanation().shortestUptime().orElse(watch).compareTo(watch) >= 0)) {
                 return app;
             }
             if (exitsSeen >= EXITS_MAX) {
                 throw keepsFailing(app);
             }
-            if (System.nanoTime() - changedAt > patience.toNanos()) {
+            if (!app.settled() && System.nanoTime() - changedAt > patience.toNanos()) {
                 throw stuck(app, patience);
             }
             awaitNews();
         }
+    }
+
+    private void checkDeployment(App app, String version) {
+        var failure = app.explanation()
+                .failedDeployment()
+                .filter(failed -> failed.path("version").asText().equals(version))
+                .map(failed -> failed.path("message").asText());
+        if (failure.isPresent() && !app.version().equals(version)) {
+            throw FailedException.refused(
+                    "The deployment of '%s' failed and is being rolled back.".formatted(app.id()),
+                    failure.get(),
+                    "See the change with 'moor diff %s'.".formatted(app.id()));
+        }
+        if (app.explanation()
+                .deployment()
+                .filter(open -> open.state().equals("failed"))
+                .isPresent()) {
+            throw FailedException.refused(
+                    "The deployment of '%s' failed.".formatted(app.id()),
+                    failure.orElse("Another app in it missed its deadline; see 'moor deployments'."),
+                    rollback(app).orElse("Fix the definition and run it again.")
+                            + " To retry, run 'moor resume %s'.".formatted(app.id()));
+        }
+    }
+
+    /** Offers a rollback if the configuration has changed since the app was last healthy. */
+    private Optional<String> rollback(App app) {
+        if (app.explanation().json().path("lastHealthyVersion").asText().compareTo(app.configVersion()) >= 0) {
+            return Optional.empty();
+        }
+        return services.history(app.id())
+                .json()
+                .optional("rollbackVersion")
+                .map(version -> "Return to version %s with 'moor rollback %s'.".formatted(version.asText(), app.id()));
     }
 
     private void awaitNews() throws InterruptedException {
@@ -120,6 +172,9 @@ public final class Following implements AutoCloseable {
                 news = true;
             }
         }
+        if (app.unhealthy() > 0) {
+            failingChecks = app.explanation().failingChecks();
+        }
         tellWhyItWaits(app);
         return news;
     }
@@ -144,23 +199,28 @@ public final class Following implements AutoCloseable {
         return "%s on %s%s: %s%s".formatted(task.name(), task.host(), ports, task.state(), health);
     }
 
-    private static FailedException keepsFailing(App app) {
+    private FailedException keepsFailing(App app) {
         return FailedException.refused(
                 "'%s' keeps failing.".formatted(app.id()),
-                app.explanation().exits().isEmpty()
-                        ? "Its tasks exit right after starting."
-                        : app.explanation().exits().getFirst().sentence(),
-                "Read the output with 'moor logs %s --stderr' and see the next retry with 'moor describe %s'. Retries continue until you run 'moor rm %s'."
-                        .formatted(app.id(), app.id(), app.id()));
+                Stream.concat(
+                                app.explanation().exits().stream().limit(1).map(Explanation.Exit::sentence),
+                                failingChecks.stream())
+                        .collect(Collectors.joining(" ")),
+                "Read the output with 'moor logs %s --stderr' and see the next retry with 'moor describe %s'. "
+                                .formatted(app.id(), app.id())
+                        + rollback(app)
+                                .orElseGet(() -> "Retries continue until you run 'moor rm %s'.".formatted(app.id())));
     }
 
-    private static FailedException stuck(App app, Duration patience) {
+    private FailedException stuck(App app, Duration patience) {
         List<String> sentences = app.explanation().sentences();
         return FailedException.refused(
                 "Timed out waiting for '%s': %d of %d running.".formatted(app.id(), app.running(), app.instances()),
                 "No progress for %s. ".formatted(Words.duration(patience)) + String.join(" ", sentences),
-                "The app will start when possible. Run 'moor explain %s' to see why it is waiting, or 'moor rm %s' to remove it."
-                        .formatted(app.id(), app.id()));
+                rollback(app)
+                        .orElseGet(() ->
+                                "The app will start when possible. Run 'moor explain %s' to see why it is waiting, or 'moor rm %s' to remove it."
+                                        .formatted(app.id(), app.id())));
     }
 
     @Override

@@ -87,6 +87,26 @@ public final class Services {
         return master.post(MasterClient.path(APPS, id, "restart") + force(force), Optional.empty());
     }
 
+    public Answer history(String id) {
+        return master.get(MasterClient.path("/v2/history", id));
+    }
+
+    public Answer rollBack(String id, String version) {
+        return master.post(
+                MasterClient.path("/v2/rollback", id) + "?version=" + MasterClient.query(version), Optional.empty());
+    }
+
+    /** Pauses, resumes or promotes the app's open deployment. */
+    public Answer control(App app, String command, boolean force) {
+        var open = app.explanation()
+                .deployment()
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot %s '%s'.".formatted(command, app.id()),
+                        "The app has no deployment in progress.",
+                        "List the deployments with 'moor deployments'."));
+        return master.post(MasterClient.path("/v2/deployments", open.id(), command) + force(force), Optional.empty());
+    }
+
     public Answer remove(String id) {
         return master.delete(MasterClient.path(APPS, id));
     }
