@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         synopsisSubcommandLabel = "NAME",
-        subcommands = TasksBenchmark.class,
+        subcommands = {TasksBenchmark.class, SharingCommand.class},
         description = "Benchmark a dedicated cluster on this host. The last output line is a JSON object.")
 public final class BenchVerb implements Callable<Integer> {
     private static final String DATA = "data directory (default: a temporary directory)";
