@@ -29,7 +29,7 @@ final class ContainerMounts {
         var mounts = new ArrayList<Mount>();
         mounts.add(bind(sandbox, SANDBOX, false));
         for (var volume : volumes) {
-            mounts.add(bind(source(sandbox, volume), target(volume.containerPath()), volume.readOnly()));
+            mounts.add(bind(source(config, volume), target(volume.containerPath()), volume.readOnly()));
         }
         for (var volume : config.volumes()) {
             mounts.add(bind(HostVolumes.existing(Path.of(volume.hostPath())), target(volume.containerPath()), false));
@@ -48,9 +48,28 @@ final class ContainerMounts {
                 .withReadOnly(readOnly);
     }
 
-    private static Path source(Path sandbox, Volume volume) throws IOException {
+    private static Path source(ContainerConfig config, Volume volume) throws IOException {
+        var sandbox = Path.of(config.sandbox());
         var source = HostVolumes.source(sandbox, volume);
+        for (var persistent : config.volumes()) {
+            var mountPoint = sandbox.resolve(persistent.containerPath()).normalize();
+            if (mountPoint.startsWith(sandbox) && source.startsWith(mountPoint)) {
+                return inVolume(HostVolumes.existing(Path.of(persistent.hostPath())), mountPoint.relativize(source));
+            }
+        }
         return Path.of(volume.hostPath()).isAbsolute() ? HostVolumes.existing(source) : Files.createDirectories(source);
+    }
+
+    /** Creates a directory in a persistent volume. Links are rejected, because an earlier task could have made them. */
+    private static Path inVolume(Path volume, Path relative) throws IOException {
+        var path = volume.toRealPath();
+        for (var name : relative) {
+            path = path.resolve(name);
+            if (Files.isSymbolicLink(path)) {
+                throw new IllegalArgumentException("'%s' in a persistent volume is a link".formatted(relative));
+            }
+        }
+        return Files.createDirectories(path);
     }
 
     static String target(String containerPath) {

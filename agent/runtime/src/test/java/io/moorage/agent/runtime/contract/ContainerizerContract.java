@@ -514,6 +514,37 @@ public abstract class ContainerizerContract {
     }
 
     @Test
+    void shouldResolveARelativeHostPathInAPersistentVolume() throws IOException {
+        // given
+        var volume = Files.createDirectories(directory.resolve("volumes/roles/web/data"));
+        var plain = shell("echo one > whole/file; echo two > part/file");
+        var mounts = List.of(
+                new ContainerInfo.Volume("store/deep", "whole", false),
+                new ContainerInfo.Volume("store/deep/sub", "part", false));
+        var container = new ContainerInfo(
+                container().map(ContainerInfo::image).orElse(""),
+                ContainerInfo.Network.HOST,
+                List.of(),
+                mounts,
+                container().map(ContainerInfo::parameters).orElse(List.of()),
+                false,
+                false);
+        var task = withVolume(
+                plain.withTask(plain.task().toBuilder()
+                        .container(Optional.of(container))
+                        .build()),
+                volume);
+
+        // when
+        containerizer.launch(task);
+        events.exited(task.containerId());
+
+        // then
+        assertThat(volume.resolve("file")).hasContent("one");
+        assertThat(volume.resolve("sub/file")).hasContent("two");
+    }
+
+    @Test
     void shouldFailATaskWhoseVolumeIsNotThere() {
         // given
         var task = withVolume(shell("true"), directory.resolve("volumes/nowhere"));
