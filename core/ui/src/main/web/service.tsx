@@ -103,7 +103,7 @@ function Controls({ app, deed }: { app: App; deed: Deed }) {
         onClick={() =>
           confirm({
             title: `Remove ${app.id}?`,
-            text: 'The service will be deleted and its tasks killed.',
+            text: `The service will be deleted${'residency' in app ? ' with its persistent volumes,' : ''} and its tasks killed.`,
             yes: 'Remove service',
             then: () => deed.run('Remove', () => actions.remove(app.id)),
           })

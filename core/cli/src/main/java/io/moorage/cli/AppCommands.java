@@ -45,6 +45,14 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
         verb.say("  command     " + command(app));
         verb.say("  resources   %s per instance"
                 .formatted(TaskResources.of(app.json()).summary()));
+        app.json()
+                .at("/container/volumes")
+                .valueStream()
+                .filter(volume -> volume.has("persistent"))
+                .forEach(volume -> verb.say("  volume      %s, %s per instance"
+                        .formatted(
+                                volume.path("containerPath").asText(),
+                                Words.mebibytes(volume.at("/persistent/size").asDouble()))));
         verb.say("  changed     %s; instances replaced %s"
                 .formatted(Words.relative(app.version(), verb.now()), Words.relative(app.configVersion(), verb.now())));
         app.explanation().deployment().ifPresent(open -> verb.say("  deployment  " + open.summary()));
@@ -181,6 +189,12 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
 
     @Override
     public void remove(boolean purge) {
+        if (found.json().has("residency") && !purge) {
+            throw FailedException.refused(
+                    "Cannot remove '%s'.".formatted(id()),
+                    "Removing the app deletes its persistent volumes.",
+                    "Add --purge to delete the data, or keep it with 'moor scale %s 0'.".formatted(id()));
+        }
         Answer answer = services.remove(found.id())
                 .orFail(
                         "Cannot remove '%s'.".formatted(found.id()),

@@ -113,16 +113,13 @@ public final class GangPlacer {
         queues.values().removeIf(GangQueue::isEmpty);
         var allReady = new HashSet<>(ready);
         allReady.addAll(queues.keySet());
-        allReady.addAll(volumes.readyRoles());
         var allGrown = new HashSet<>(grown);
-        allGrown.addAll(volumes.takeGrown());
         queues.forEach((role, queue) -> {
             if (queue.settle(turn)) {
                 allGrown.add(role);
             }
         });
-        allGrown.retainAll(allReady);
-        demand.settle(turn, allReady, allGrown);
+        volumes.settle(turn, demand, allReady, allGrown);
     }
 
     /** Returns when {@link #settle} next needs a turn, or {@link Instant#MAX} for never. */

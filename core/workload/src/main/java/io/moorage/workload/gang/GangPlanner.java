@@ -32,7 +32,8 @@ final class GangPlanner {
         this.volumes = volumes;
         var deciders = new ArrayList<>(TaskCandidate.deciders("constraints", Work::candidate));
         deciders.add(GangPlanner::checkPorts);
-        matcher = new OfferMatcher<>(volumes.deciders(work -> work.member().volumes(), deciders));
+        matcher = new OfferMatcher<>(
+                volumes.deciders((work, offer) -> work.member().volumes(), deciders));
     }
 
     /** Returns a value that is equal for gangs with the same placement requirements. */

@@ -119,7 +119,7 @@ public final class AgentOffer {
     }
 
     private Resources allocate(String id, Resources wanted, RoleClaim claim) {
-        var found = left.special().isEmpty() || !wanted.persistentVolumes().isEmpty()
+        var found = left.special().isEmpty() || !wanted.converted().isEmpty()
                 ? wanted
                 : claim.usable(left)
                         .find(wanted)

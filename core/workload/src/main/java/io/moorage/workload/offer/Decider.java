@@ -18,4 +18,19 @@ public interface Decider<W> {
     default String name() {
         return "scheduler";
     }
+
+    /** Gives a name to a decider that is written as a lambda. */
+    static <W> Decider<W> named(String name, Decider<W> decider) {
+        return new Decider<>() {
+            @Override
+            public Verdict decide(W work, AgentOffer offer) {
+                return decider.decide(work, offer);
+            }
+
+            @Override
+            public String name() {
+                return name;
+            }
+        };
+    }
 }

@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.Experimental;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.spec.Constraint.Operator;
@@ -12,12 +13,13 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Reads constraints: arrays of two or three strings. */
-final class ConstraintReader {
+@Experimental(since = "0.2")
+public final class ConstraintReader {
     private static final String KNOWN = Arrays.toString(Operator.values());
 
     private ConstraintReader() {}
 
-    static List<Constraint> read(Cursor workload) {
+    public static List<Constraint> read(Cursor workload) {
         boolean marathon = workload.dialect() == Dialect.MARATHON;
         int lengthMax = workload.dialect() == Dialect.CHRONOS ? Integer.MAX_VALUE : Cursor.NAME_LENGTH_MAX;
         var constraints = new ArrayList<Constraint>();

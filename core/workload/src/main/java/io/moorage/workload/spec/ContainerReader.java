@@ -66,8 +66,9 @@ public final class ContainerReader {
     public static List<ContainerInfo.Volume> volumes(Cursor container) {
         return container.objects("volumes", SpecLimits.VOLUMES_MAX).stream()
                 .filter(entry -> !entry.has("secret"))
-                // The service framework reads external volumes itself.
-                .filter(entry -> entry.dialect() != Dialect.MARATHON || !entry.has("external"))
+                // The service framework reads external and persistent volumes itself.
+                .filter(entry ->
+                        entry.dialect() != Dialect.MARATHON || !(entry.has("external") || entry.has("persistent")))
                 .map(ContainerReader::volume)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.moorage.workload.volume;
 
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
@@ -8,6 +9,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.AgentFate;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
@@ -21,10 +23,11 @@ import io.moorage.workload.state.StateStore;
 import io.moorage.workload.volume.VolumeBinding.State;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -32,8 +35,8 @@ import java.util.stream.Collectors;
  * task's scalar resources; later launches go to the same agent. Only {@link #destroy} deletes data.
  *
  * <p>A {@code GangPlacer} drives this class by itself. With an {@link OfferRound}, pass events to {@link #on} and offers
- * through {@link #cleanUp}, match with {@link #deciders}, launch with {@link #attach}, and request offers for {@link
- * #readyRoles}.
+ * through {@link #cleanUp}, match with {@link #deciders}, launch with {@link #attach}, and end each turn with
+ * {@link #settle}.
  */
 @Experimental(since = "0.2")
 public final class PersistentVolumes {
@@ -64,6 +67,11 @@ public final class PersistentVolumes {
 
     public Optional<VolumeBinding> find(String key) {
         return Optional.ofNullable(bindings.byKey().get(key));
+    }
+
+    /** Finds a binding by its {@link VolumeBinding#id}, unless it has been destroyed. */
+    public Optional<VolumeBinding> findById(String id) {
+        return bindings.byId(id).filter(binding -> binding.state() != State.DESTROYING);
     }
 
     /** Returns the bindings whose key has the prefix, sorted by key. */
@@ -114,14 +122,19 @@ public final class PersistentVolumes {
         }
     }
 
-    /** Returns the roles that need offers for cleanup, for {@link OfferDemand}. */
+    /** Returns the roles that need offers for cleanup. */
     public Set<Role> readyRoles() {
         return bindings.cleaning().stream().map(VolumeBinding::role).collect(Collectors.toSet());
     }
 
-    /** Returns the roles whose filters should be cleared, and resets them. */
-    public Set<Role> takeGrown() {
-        return bindings.takeGrown();
+    /** Calls {@link OfferDemand#settle} with the given roles and those that need offers for cleanup. */
+    public void settle(Turn turn, OfferDemand demand, Set<Role> ready, Set<Role> grown) {
+        var allReady = new HashSet<>(ready);
+        allReady.addAll(readyRoles());
+        var allGrown = new HashSet<>(grown);
+        allGrown.addAll(bindings.takeGrown());
+        allGrown.retainAll(allReady);
+        demand.settle(turn, allReady, allGrown);
     }
 
     /** Accepts the offers that have something to destroy or unreserve, and returns the others. */
@@ -168,29 +181,24 @@ public final class PersistentVolumes {
     }
 
     /** Returns a decider for the volumes, followed by the given ones, which then examine the {@link #preview}. */
-    public <W> List<Decider<W>> deciders(Function<W, Optional<VolumeRequest>> request, List<Decider<W>> others) {
+    public <W> List<Decider<W>> deciders(
+            BiFunction<W, AgentOffer, Optional<VolumeRequest>> request, List<Decider<W>> others) {
         var all = new ArrayList<Decider<W>>();
-        all.add(new Named<>(
+        all.add(Decider.named(
                 "volumes",
-                (work, offer) ->
-                        request.apply(work).map(wanted -> decide(wanted, offer)).orElse(Verdict.YES)));
+                (work, offer) -> request.apply(work, offer)
+                        .map(wanted -> decide(wanted, offer))
+                        .orElse(Verdict.YES)));
         for (var other : others) {
-            all.add(new Named<>(
+            all.add(Decider.named(
                     other.name(),
                     (work, offer) -> other.decide(
                             work,
-                            request.apply(work)
+                            request.apply(work, offer)
                                     .map(wanted -> preview(wanted, offer))
                                     .orElse(offer))));
         }
         return all;
-    }
-
-    private record Named<W>(String name, Decider<W> decider) implements Decider<W> {
-        @Override
-        public Verdict decide(W work, AgentOffer offer) {
-            return decider.decide(work, offer);
-        }
     }
 
     private Verdict decide(VolumeRequest request, AgentOffer offer) {
@@ -256,6 +264,23 @@ public final class PersistentVolumes {
             resources = resources.with(reservations.reserve(binding, resource, offer));
         }
         return task.with(resources);
+    }
+
+    /** Does the same for a task group, whose built-in executor gets the volumes. */
+    public SchedulerCall.LaunchGroup attach(
+            Turn turn, VolumeRequest request, AgentOffer offer, SchedulerCall.LaunchGroup group) {
+        var total = group.tasks().stream()
+                .map(TaskInfo::resources)
+                .reduce(group.executor().resources(), Resources::plus);
+        var left = attach(turn, request, offer, group.tasks().getFirst().with(total))
+                .resources();
+        var tasks = new ArrayList<TaskInfo>();
+        for (var task : group.tasks()) {
+            tasks.add(task.with(left.find(task.resources()).orElseThrow()));
+            left = left.minus(tasks.getLast().resources());
+        }
+        return new SchedulerCall.LaunchGroup(
+                ExecutorInfo.builtIn(group.executor().executorId(), left), tasks);
     }
 
     private VolumeBinding create(Turn turn, VolumeRequest request, AgentOffer offer) {

@@ -68,7 +68,7 @@ final class Reservations {
         for (int i = 0; i < disks.size(); i++) {
             var disk = reserve(binding, disks.get(i), offer);
             var volume = new Disk(
-                    Optional.of(new Disk.Persistence(binding.persistenceId(i), Optional.empty())),
+                    Optional.of(new Disk.Persistence(VolumeBinding.persistenceId(binding.id(), i), Optional.empty())),
                     Optional.of(new Disk.Volume(binding.volumes().get(i).containerPath(), Disk.Volume.Mode.RW)),
                     disk.kind().disk().flatMap(Disk::source));
             volumes = volumes.with(disk.with(disk.kind().on(Optional.of(volume), false)));

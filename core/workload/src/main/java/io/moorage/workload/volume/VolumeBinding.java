@@ -50,8 +50,8 @@ public record VolumeBinding(
         return location.getOrDefault(AgentOffer.HOSTNAME, "");
     }
 
-    /** Returns the ID under which the master and {@code moor volume} know the volume with this index. */
-    public String persistenceId(int index) {
+    /** Returns the ID under which the master and {@code moor volume} know a binding's volume. */
+    public static String persistenceId(String id, int index) {
         return id + "." + index;
     }
 
@@ -60,7 +60,7 @@ public record VolumeBinding(
     }
 
     /** Returns this binding's volumes among the resources. */
-    Resources volumesIn(Resources resources) {
+    public Resources volumesIn(Resources resources) {
         return resources
                 .reserved(role)
                 .filter(kind -> kind.disk()

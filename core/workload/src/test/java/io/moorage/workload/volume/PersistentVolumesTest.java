@@ -137,7 +137,7 @@ class PersistentVolumesTest {
     }
 
     private String verdict(VolumeRequest request, String agent) {
-        return new OfferMatcher<>(volumes.<VolumeRequest>deciders(Optional::of, List.of()))
+        return new OfferMatcher<>(volumes.<VolumeRequest>deciders((work, offer) -> Optional.of(work), List.of()))
                 .match(request, Agents.agent(offer(agent)))
                 .verdict()
                 .sentence();

@@ -179,8 +179,11 @@ final class AppPlanner {
         return (moving() ? ceiling(wanted) : wanted) + canaries();
     }
 
+    /** A resident instance must stop before its successor starts, so at least one may always be missing. */
     private int floor(int count) {
-        return (int) Math.ceil(count * app.definition().lifecycle().upgrade().minimumHealthCapacity() - ROUNDING);
+        int least =
+                (int) Math.ceil(count * app.definition().lifecycle().upgrade().minimumHealthCapacity() - ROUNDING);
+        return app.definition().resident() ? Math.min(least, count - 1) : least;
     }
 
     /** A move keeps the full capacity, unless the strategy allows no additional instance. */

@@ -175,6 +175,21 @@ public final class Commands {
         instances.forEach(instance -> shutdowns.stop(turn, instance));
     }
 
+    /** Deletes the persistent volumes of these instances as soon as they have been killed. */
+    public void wipe(Collection<Instance> instances) {
+        instances.forEach(instance -> instance.details()
+                .bindingId()
+                .flatMap(state.volumes()::findById)
+                .ifPresent(binding -> state.volumes().destroy(binding.key())));
+    }
+
+    /** Deletes the app's persistent volumes that no instance uses, on one host or on all. */
+    public void wipeIdle(AppId id, Optional<String> host) {
+        state.app(id)
+                .ifPresent(app -> new ResidentVolumes(state, app.definition())
+                        .destroyIdle(binding -> host.map(binding.host()::equals).orElse(true)));
+    }
+
     /** Ends these instances and wants so many fewer. */
     public Result<Change> killAndScale(Turn turn, Collection<Instance> instances, boolean force) {
         var counts = new LinkedHashMap<AppId, Integer>();

@@ -9,6 +9,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.state.StoredJson;
+import io.moorage.workload.volume.VolumeBinding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,11 @@ import java.util.stream.Stream;
  *
  * @param containers those of a pod, in the order of its definition; empty for an app
  * @param checkResult the last result of an app's {@code check}, in Marathon's JSON
+ * @param bindingId the {@link VolumeBinding#id} of a resident instance
  */
-public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode> checkResult) {
-    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty());
+public record InstanceDetails(
+        List<ContainerState> containers, Optional<JsonNode> checkResult, Optional<String> bindingId) {
+    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty(), Optional.empty());
 
     public InstanceDetails {
         containers = List.copyOf(containers);
@@ -40,6 +43,7 @@ public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode
                                         Optional.empty(),
                                         now))
                                 .toList(),
+                        Optional.empty(),
                         Optional.empty()))
                 .orElse(NONE);
     }
@@ -47,7 +51,7 @@ public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode
     InstanceDetails withStatus(int container, TaskStatus status) {
         var changed = new ArrayList<>(containers);
         changed.set(container, containers.get(container).after(status));
-        return new InstanceDetails(changed, checkResult);
+        return new InstanceDetails(changed, checkResult, bindingId);
     }
 
     InstanceDetails withCheck(CheckStatus status) {
@@ -60,7 +64,11 @@ public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode
             case CheckStatus.Command(var code) ->
                 code.ifPresent(value -> json.putObject("command").put("exitCode", value));
         }
-        return new InstanceDetails(containers, json.isEmpty() ? Optional.empty() : Optional.of(json));
+        return new InstanceDetails(containers, json.isEmpty() ? Optional.empty() : Optional.of(json), bindingId);
+    }
+
+    InstanceDetails boundTo(VolumeBinding binding) {
+        return new InstanceDetails(containers, checkResult, Optional.of(binding.id()));
     }
 
     Stream<ContainerState> live() {
@@ -82,6 +90,7 @@ public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode
     }
 
     void write(ObjectNode instance) {
+        bindingId.ifPresent(id -> instance.put("bindingId", id));
         checkResult.ifPresent(result -> instance.set("checkResult", result));
         for (var container : containers) {
             var json = instance.withArrayProperty("containers")
@@ -107,7 +116,8 @@ public record InstanceDetails(List<ContainerState> containers, Optional<JsonNode
                                 Optional.ofNullable(json.get("healthy")).map(JsonNode::booleanValue),
                                 StoredJson.time(json, "since")))
                         .toList(),
-                Optional.ofNullable(instance.get("checkResult")));
+                Optional.ofNullable(instance.get("checkResult")),
+                Optional.ofNullable(instance.get("bindingId")).map(JsonNode::asText));
         return details.equals(NONE) ? NONE : details;
     }
 }

@@ -10,7 +10,6 @@ import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedgers;
-import io.moorage.workload.offer.OfferMatcher;
 import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
@@ -23,19 +22,21 @@ import java.util.stream.Stream;
 
 /** Launches instances on the offers of one event. */
 final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
-    private static final OfferMatcher<Candidate> MATCHER = new OfferMatcher<>(Stream.<Decider<Candidate>>concat(
+    private static final List<Decider<Candidate>> DECIDERS = Stream.<Decider<Candidate>>concat(
                     TaskCandidate.deciders("constraints", Candidate::task).stream(), Stream.of(new PortsDecider()))
-            .toList());
+            .toList();
 
     private final ServiceState state;
     private final Turn turn;
+    private final ResidentPlacement residents;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, Candidate> candidates = new HashMap<>();
 
     InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, Turn turn, List<Offer> given) {
         this.state = state;
         this.turn = turn;
-        round = new OfferRound<>(MATCHER, ledgers, this, turn, given);
+        residents = new ResidentPlacement(state, turn);
+        round = new OfferRound<>(residents.matcher(DECIDERS), ledgers, this, turn, given);
     }
 
     void run(List<Launchable<AppId>> wanted) {
@@ -59,7 +60,9 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 definition.spec(),
                 definition.instances(),
                 round.offers(),
-                places(app, true).map(Instance.Place::location));
+                definition.resident()
+                        ? residents.of(definition).locations()
+                        : places(app, true).map(Instance.Place::location));
         return new Candidate(definition, task, places(app, false).toList());
     }
 
@@ -78,14 +81,17 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     public TaskInfo launch(AppId id, AgentOffer offer) {
         var app = app(id);
         var ports = choosePorts(app, offer);
-        return InstanceTask.build(app, stage(app, offer, ports).taskId(), offer, ports);
+        var instance = stage(app, offer, ports);
+        return residents.attach(
+                app.definition(), instance, offer, InstanceTask.build(app, instance.taskId(), offer, ports));
     }
 
     @Override
     public Optional<SchedulerCall.LaunchGroup> launchGroup(AppId id, AgentOffer offer) {
         return Optional.of(app(id)).filter(app -> app.definition().isPod()).map(pod -> {
             var ports = choosePorts(pod, offer);
-            return new PodTasks(pod, stage(pod, offer, ports), ports).build();
+            var instance = stage(pod, offer, ports);
+            return residents.attach(pod.definition(), instance, offer, new PodTasks(pod, instance, ports).build());
         });
     }
 
@@ -100,7 +106,9 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         var id = app.id();
         var place = new Instance.Place(
                 offer.agentId(), offer.host(), offer.ip(), PortAssignment.published(ports), offer.attributes());
-        work(id).task().place(offer);
+        if (!residents.returns(app.definition(), offer)) {
+            work(id).task().place(offer);
+        }
         var taskId = InstanceTask.newId(app, turn.entropy());
         var instance = new Instance(
                 taskId,

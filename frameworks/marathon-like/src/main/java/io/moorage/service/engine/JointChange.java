@@ -127,7 +127,9 @@ final class JointChange {
     /** Makes an app, or makes it what is given. */
     JointChange want(AppDefinition submitted) {
         var current = view.app(submitted.id());
-        var given = admit(enforceRole(submitted, current), current.map(App::definition));
+        var given = admit(
+                ResidentRules.withRole(enforceRole(submitted, current), current, turn.caller()),
+                current.map(App::definition));
         judge(given, current).ifPresent(this::refuse);
         current.map(App::definition)
                 .filter(old -> old.isPod() != given.isPod())
@@ -135,6 +137,7 @@ final class JointChange {
                 .ifPresent(this::refuse);
         var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())
                 .flatMap(id -> changes.app(id).stream());
+        ResidentRules.check(given, current).ifPresent(this::refuse);
         DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
         if (refusal.isPresent()) {
             return this;

@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
@@ -47,6 +48,10 @@ public final class ServiceEngine {
     public void on(Turn turn, SchedulerEvent event) {
         if (event instanceof SchedulerEvent.Recovered) {
             planner.recovered(turn.now());
+        }
+        state.volumes().on(turn, event);
+        if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
+            state.apps().stream().filter(app -> app.definition().resident()).forEach(app -> state.touch(app.id()));
         }
         dispatcher.on(turn, event);
     }

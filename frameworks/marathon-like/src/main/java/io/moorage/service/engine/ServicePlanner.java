@@ -3,6 +3,7 @@ package io.moorage.service.engine;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
+import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppDefinition.UnreachableStrategy;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
@@ -99,7 +100,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
-        new InstancePlacement(state, ledgers, turn, offers).run(wanted);
+        new InstancePlacement(state, ledgers, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
     }
 
     /** How many instances each waiting app may launch. */
@@ -125,7 +126,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         }
         queue.ripen(turn.now());
         if (reconciliation.subscribed()) {
-            demand.settle(turn, queue);
+            state.volumes().settle(turn, demand, queue.readyRoles(), queue.takeGrown());
         }
         setTimer(turn);
         state.flush(turn);
@@ -146,6 +147,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
         if (!launched.equals(state.launchVersion(id).map(App::version))) {
             queue.remove(id); // Offers that were declined for one version may suit the other.
         }
+        state.launchVersion(id)
+                .map(App::definition)
+                .filter(AppDefinition::resident)
+                .ifPresent(resident -> new ResidentVolumes(state, resident).release());
         var notBefore = app.flatMap(known -> delay(known, now)).map(LaunchDelay::notBefore);
         wait(turn, id, plan.launch(), notBefore.orElse(now));
         evacuate(turn, id, notBefore);
@@ -169,7 +174,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 app,
                 state.instances(app.id()),
                 instance -> inactive(app, instance, now),
-                instance -> !instance.unreachable() && agents.leaving(instance.agentId(), now),
+                instance -> !app.definition().resident()
+                        && !instance.unreachable()
+                        && agents.leaving(instance.agentId(), now),
                 state.quarantinedInstances(app.id()),
                 recoveredAt.orElse(now),
                 now);
@@ -190,7 +197,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 .flatMap(ledger -> Stream.of(Optional.of(ledger.since()), ledger.lastUsedAt(), notBefore, recoveredAt)
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder()));
-        draining.forEach(instance -> stopAt(turn, instance, agents.stopAt(instance, unplacedSince)));
+        draining.forEach(instance -> stopAt(
+                turn,
+                instance,
+                instance.details().bindingId().isPresent() ? turn.now() : agents.stopAt(instance, unplacedSince)));
     }
 
     /** Stops an instance if that is due and the batch has room, or else plans its app again then. Returns whether it did. */

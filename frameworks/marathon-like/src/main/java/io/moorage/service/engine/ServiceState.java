@@ -9,8 +9,10 @@ import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
+import io.moorage.workload.volume.PersistentVolumes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,6 +53,18 @@ public final class ServiceState {
     private final Set<AppId> touched = new TreeSet<>();
     /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
     private final Map<AppId, Role> deletedRoles = new HashMap<>();
+
+    private final StateStore volumeStore;
+    private final PersistentVolumes volumes;
+
+    ServiceState(StateStore volumeStore) {
+        this.volumeStore = volumeStore;
+        volumes = new PersistentVolumes("marathon", volumeStore, roles);
+    }
+
+    PersistentVolumes volumes() {
+        return volumes;
+    }
 
     public void listen(EngineListener listener) {
         listeners.add(listener);
@@ -219,6 +233,7 @@ public final class ServiceState {
         quarantine.remove(StateKey.app(id));
         writer.delete(StateKey.app(id));
         versions.remove(id);
+        volumes.withPrefix(ResidentVolumes.prefix(id)).forEach(binding -> volumes.destroy(binding.key()));
         if (histories.remove(id) != null) {
             writer.delete(StateKey.history(id));
         }
@@ -322,6 +337,7 @@ public final class ServiceState {
 
     void flush(Turn turn) {
         writer.flush(turn);
+        volumeStore.flush(turn);
     }
 
     /** From a stored record: nothing is written. */

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.state.StateReader;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.volume.PersistentVolumes;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Reads what was put. A record that cannot be read is reported and never touched again. */
@@ -12,9 +15,14 @@ public final class StateLoader {
     private StateLoader() {}
 
     public static ServiceState load(Map<String, Blob> stored) {
-        var state = new ServiceState();
+        var volumes = new HashMap<>(stored);
+        volumes.keySet().removeIf(key -> !key.startsWith(PersistentVolumes.TABLE));
+        var state = new ServiceState(new StateStore(volumes));
         var reader = new StateReader(StateCodec.VERSION, state::quarantine);
         reader.read(stored, (key, value) -> {
+            if (volumes.containsKey(key)) {
+                return;
+            }
             if (key.startsWith(StateKey.VERSION)) {
                 restoreVersion(state, key, value);
             } else if (key.startsWith(StateKey.CHANGE)) {

@@ -96,10 +96,10 @@ record PodRoutes(ServiceEngine engine) {
             case "versions" -> only("GET", call, () -> versions(pod));
             case "versions/" -> only("GET", call, () -> version(turn, pod, parts[1]));
             case "instances" ->
-                only("DELETE", call, () -> AppRoutes.withBody(call, body -> killListed(turn, pod, body)));
+                only("DELETE", call, () -> AppRoutes.withBody(call, body -> killListed(turn, call, pod, body)));
             case "instances/" ->
                 only("DELETE", call, () -> {
-                    var killed = kill(turn, pod, Set.of(parts[1]));
+                    var killed = kill(turn, call, pod, Set.of(parts[1]));
                     return killed.isEmpty()
                             ? Answer.message(404, "Task '%.255s' does not exist".formatted(parts[1]))
                             : Answer.json(200, killed.get(0));
@@ -122,20 +122,24 @@ record PodRoutes(ServiceEngine engine) {
                         Answer.message(404, "Pod '%s' does not exist in version '%.60s'".formatted(pod.id(), version)));
     }
 
-    private Response killListed(Turn turn, App pod, JsonNode body) {
+    private Response killListed(Turn turn, Call call, App pod, JsonNode body) {
         int max = TaskRoutes.KILLS_MAX / pod.definition().tasks().size();
         if (!body.isArray() || body.size() > max || !body.valueStream().allMatch(JsonNode::isTextual)) {
             return Answer.message(400, "The body must be a list of up to %d instance IDs.".formatted(max));
         }
         return Answer.json(
-                200, kill(turn, pod, body.valueStream().map(JsonNode::asText).collect(Collectors.toSet())));
+                200,
+                kill(turn, call, pod, body.valueStream().map(JsonNode::asText).collect(Collectors.toSet())));
     }
 
-    private ArrayNode kill(Turn turn, App pod, Set<String> ids) {
+    private ArrayNode kill(Turn turn, Call call, App pod, Set<String> ids) {
         var chosen = engine.state().instances(pod.id()).stream()
                 .filter(instance -> ids.contains(instance.id()))
                 .toList();
         engine.commands().kill(turn, chosen);
+        if (call.flag("wipe", false)) {
+            engine.commands().wipe(chosen);
+        }
         return JsonText.array()
                 .addAll(chosen.stream()
                         .map(new PodStatusJson(engine, turn, pod)::instance)

@@ -11,6 +11,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +95,17 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public void remove(Change change) {
+        requirePurge(change);
         forwardDelete(change, path(change));
+    }
+
+    /** Marathon deletes volumes with their app, whereas {@code moor rm} deletes data only on request. */
+    final void requirePurge(Change change) {
+        if (!change.purge() && app(change.id()).orElseThrow().definition().resident()) {
+            throw new RejectedException(
+                    409,
+                    "Removing it deletes its persistent volumes. Confirm with 'moor rm --purge', or scale it to 0 to keep them.");
+        }
     }
 
     private Workload summarize(App app, Instant now) {

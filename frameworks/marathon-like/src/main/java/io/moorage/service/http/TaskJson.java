@@ -1,10 +1,12 @@
 package io.moorage.service.http;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.model.Timestamps;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.volume.VolumeBinding;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +34,8 @@ public final class TaskJson {
         json.put("stagedAt", Timestamps.print(instance.stagedAt()));
         instance.startedAt().ifPresent(at -> json.put("startedAt", Timestamps.print(at)));
         json.put("version", Timestamps.print(instance.version()));
-        json.putArray("localVolumes");
+        var local = json.putArray("localVolumes");
+        instance.details().bindingId().ifPresent(id -> app.ifPresent(owner -> localVolumes(local, id, owner)));
         if (instance.checked()) {
             var results = json.putArray("healthCheckResults");
             // Load balancers expect one result per check. The agent reports one verdict for all of them.
@@ -44,6 +47,17 @@ public final class TaskJson {
         }
         instance.details().checkResult().ifPresent(result -> json.set("checkResult", result));
         return json;
+    }
+
+    private static void localVolumes(ArrayNode json, String bindingId, App app) {
+        var volumes = app.definition().options().persistentVolumes();
+        for (int i = 0; i < volumes.size(); i++) {
+            json.addObject()
+                    .put("runSpecId", app.id().value())
+                    .put("containerPath", volumes.get(i).containerPath())
+                    .put("uuid", bindingId)
+                    .put("persistenceId", VolumeBinding.persistenceId(bindingId, i));
+        }
     }
 
     static String state(Instance instance) {

@@ -79,7 +79,11 @@ final class TaskRoutes {
                             .filter(i -> host.isEmpty()
                                     || host.get().equals(i.place().host()))
                             .toList();
-                    yield delete(turn, call, chosen, tasksBody(chosen));
+                    var response = delete(turn, call, chosen, tasksBody(chosen));
+                    if (response.status() == 200 && call.flag("wipe", false)) {
+                        engine.commands().wipeIdle(id, host);
+                    }
+                    yield response;
                 }
                 default -> Api.method(call, "GET or DELETE");
             };
@@ -139,6 +143,9 @@ final class TaskRoutes {
             return AppRoutes.change(engine.commands().killAndScale(turn, instances, call.flag("force", false)));
         }
         engine.commands().kill(turn, instances);
+        if (call.flag("wipe", false)) {
+            engine.commands().wipe(instances);
+        }
         return Answer.json(200, body);
     }
 

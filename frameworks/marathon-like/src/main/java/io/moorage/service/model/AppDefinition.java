@@ -123,6 +123,11 @@ public record AppDefinition(
         return options.pod();
     }
 
+    /** Returns whether the instances have persistent volumes, which bind them to their agents. */
+    public boolean resident() {
+        return !options.persistentVolumes().isEmpty();
+    }
+
     public boolean isPod() {
         return pod().isPresent();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerInfo;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,9 +18,11 @@ public record AppOptions(
         Optional<PodDefinition> pod,
         Optional<HealthCheckDefinition> check,
         ProcessOptions process,
-        List<ExternalVolume> externalVolumes) {
+        List<ExternalVolume> externalVolumes,
+        List<VolumeSpec> persistentVolumes) {
     public AppOptions {
         externalVolumes = List.copyOf(externalVolumes);
+        persistentVolumes = List.copyOf(persistentVolumes);
     }
 
     static AppOptions read(Cursor app, TaskSpec spec, Networking networking) {
@@ -29,18 +32,20 @@ public record AppOptions(
                         .filter(check -> !check.node().isEmpty())
                         .map(check -> CheckJson.read(check, networking.ports().size())),
                 ProcessOptions.read(app, spec),
-                ExternalVolume.readAll(app, spec));
+                ExternalVolume.readAll(app, spec),
+                PersistentVolumeJson.readAll(app));
     }
 
     void write(ObjectNode json) {
         check.ifPresent(given -> CheckJson.write(json.putObject("check"), given));
         process.write(json);
+        PersistentVolumeJson.write(json, persistentVolumes);
         externalVolumes.forEach(
                 volume -> volume.write(json.withArray("/container/volumes").addObject()));
     }
 
     AppOptions withPod(PodDefinition definition) {
-        return new AppOptions(Optional.of(definition), check, process, externalVolumes);
+        return new AppOptions(Optional.of(definition), check, process, externalVolumes, persistentVolumes);
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

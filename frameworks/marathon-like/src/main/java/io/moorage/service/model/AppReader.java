@@ -77,7 +77,14 @@ public final class AppReader {
             // The old instance must release the volume first.
             node.putObject("upgradeStrategy").put("minimumHealthCapacity", 0).put("maximumOverCapacity", 0);
         }
+        boolean resident = !options.persistentVolumes().isEmpty();
+        if (resident) {
+            PersistentVolumeJson.addDefaults(node);
+        }
         var lifecycle = readLifecycle(app, networking);
+        if (resident) {
+            PersistentVolumeJson.check(app, lifecycle);
+        }
         var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var dependencies = app.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX);
         checkWhole(app, spec);

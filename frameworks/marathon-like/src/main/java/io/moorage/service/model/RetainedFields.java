@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.volume.PersistentVolumes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,15 @@ public final class RetainedFields {
     public static List<String> of(AppDefinition updated, ObjectNode update) {
         var given = DeprecatedForms.rewrite(update, new Problems(Dialect.MARATHON));
         var fields = AppWriter.write(updated);
+        if (updated.resident()) {
+            var defaults = JsonText.object().put("role", PersistentVolumes.DEFAULT_ROLE.value());
+            PersistentVolumeJson.addDefaults(defaults);
+            fields.properties()
+                    .removeIf(field -> field.getKey().equals("residency")
+                            || field.getValue()
+                                    .toString()
+                                    .equals(defaults.path(field.getKey()).toString()));
+        }
         if (!updated.networking().requirePorts()) {
             // An assigned service port is not a setting.
             fields.path("portDefinitions").forEach(port -> ((ObjectNode) port).put("port", 0));

@@ -1,0 +1,80 @@
+package io.moorage.service.engine;
+
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppId;
+import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeBinding;
+import io.moorage.workload.volume.VolumeRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The volumes of one resident app, as of the moment of construction. Volumes without an instance are idle. They are reused
+ * before new ones are created, so an instance waits for its agent instead of starting without its data.
+ */
+final class ResidentVolumes {
+    private final PersistentVolumes volumes;
+    private final AppDefinition app;
+    private final List<VolumeBinding> bindings;
+    private final List<VolumeBinding> idle;
+    private final List<VolumeBinding> wanted;
+    private final String newKey;
+
+    ResidentVolumes(ServiceState state, AppDefinition app) {
+        this.app = app;
+        volumes = state.volumes();
+        bindings = volumes.withPrefix(prefix(app.id()));
+        var used = state.instances(app.id()).stream()
+                .flatMap(instance -> instance.details().bindingId().stream())
+                .collect(Collectors.toSet());
+        // The volumes of a failed instance come before those that scaling down left behind.
+        idle = bindings.stream()
+                .filter(binding -> !used.contains(binding.id()))
+                .sorted(Comparator.comparing(binding -> binding.state() == VolumeBinding.State.KEPT
+                        || binding.state() == VolumeBinding.State.RELEASING))
+                .toList();
+        wanted = idle.subList(0, Math.clamp((long) app.instances() - bindings.size() + idle.size(), 0, idle.size()));
+        newKey = IntStream.iterate(bindings.size(), slot -> slot + 1)
+                .mapToObj(slot -> prefix(app.id()) + slot)
+                .filter(key -> volumes.find(key).isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static String prefix(AppId id) {
+        return id.value().substring(1) + "#";
+    }
+
+    /** Returns the volumes for an instance on this agent. They are on another agent if no instance may start here. */
+    VolumeRequest requestOn(AgentOffer offer) {
+        var key = wanted.stream()
+                .filter(binding -> !binding.volumesIn(offer.remaining()).isEmpty())
+                .findFirst()
+                .or(() -> Stream.concat(wanted.stream(), bindings.stream())
+                        .findFirst()
+                        .filter(any -> bindings.size() >= app.instances()))
+                .map(VolumeBinding::key)
+                .orElse(newKey);
+        return new VolumeRequest(key, app.spec().claim(), app.options().persistentVolumes());
+    }
+
+    Stream<Map<String, String>> locations() {
+        return bindings.stream().map(VolumeBinding::location);
+    }
+
+    /** Releases the reservations that scaling down left behind. As in Marathon, volumes on a gone agent are replaced. */
+    void release() {
+        destroyIdle(binding -> binding.state() == VolumeBinding.State.LOST);
+        idle.subList(wanted.size(), idle.size()).forEach(binding -> volumes.keep(binding.key()));
+    }
+
+    void destroyIdle(Predicate<VolumeBinding> which) {
+        idle.stream().filter(which).forEach(binding -> volumes.destroy(binding.key()));
+    }
+}
