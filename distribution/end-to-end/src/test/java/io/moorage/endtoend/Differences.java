@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * Where ours answers otherwise than Mesos did, against the list of those differences that are known, each with its reason.
  *
- * <p>A line of the list is {@code PLACE PATH REASON}. In both {@code *} stands for anything; a path stands for all below it and begins with {@code -}
+ * <p>A line of the list is {@code PLACE PATH REASON}. In both {@code *} stands for anything; a path stands for all below it unless it ends in {@code $}, and begins with {@code -}
  * for what ours lacks, {@code +} for what only ours has and {@code ~} for what is another value. The list may only shrink: a difference without a
  * line fails, and so does a line without a difference, but for those whose place begins with {@code ?}: they depend on the moment.
  */
@@ -64,7 +64,7 @@ final class Differences {
     }
 
     private static Pattern pattern(String glob) {
-        return Pattern.compile("\\Q" + glob.replace("*", "\\E.*\\Q") + "\\E");
+        return Pattern.compile("\\Q" + glob.replace("$", "\\E$\\Q").replace("*", "\\E.*\\Q") + "\\E");
     }
 
     private Optional<Line> line(String place, String path) {
@@ -138,8 +138,8 @@ final class Differences {
 
     /** Lists whose items have names: each is compared with its namesake, wherever that stands. False if they are no such lists. */
     private boolean compareNamed(String place, String path, ArrayNode theirs, ArrayNode mine, List<String> found) {
-        var recorded = byName(theirs);
-        var said = byName(mine);
+        // The frameworks of several scenarios use the same task names.
+boolean repeats = path.equals(".tasks"); var recorded = byName(theirs, repeats); var said = byName(mine, repeats);
         if (recorded.isEmpty() || said.isEmpty()) {
             return false;
         }
@@ -158,7 +158,7 @@ final class Differences {
         return true;
     }
 
-    private static Optional<Map<String, JsonNode>> byName(ArrayNode items) {
+    private static Optional<Map<String, JsonNode>> byName(ArrayNode items, boolean repeats) {
         var named = new LinkedHashMap<String, JsonNode>();
         for (var item : items) {
             var name = item.isTextual()
@@ -169,7 +169,7 @@ final class Differences {
                             .map(JsonNode::asText)
                             .findFirst()
                             .orElse("");
-            if (name.isEmpty() || named.put(name, item) != null) {
+            while (repeats && named.containsKey(name)) { name += "+"; } if (name.isEmpty() || named.put(name, item) != null) {
                 return Optional.empty();
             }
         }

@@ -33,12 +33,11 @@ class ReplayTest {
                     "scheduler-09-errors",
                     "scheduler-11-task-errors",
                     "scheduler-11b-task-errors-not-partition-aware",
-                    "scheduler-13-protobuf",
-                    "kill-policy-01")
+                    "scheduler-13-protobuf")
             .map(name -> new Scenario(name, List.of(Kind.BIG), Map.of()))
             .toList();
 
-    private static final List<Scenario> AFTER = List.of(
+    private static final List<Scenario> AFTER = List.of( new Scenario("kill-policy-01", List.of(Kind.BIG), Map.of()),
             new Scenario("max-completion-time-01", List.of(Kind.BIG), Map.of()),
             new Scenario("health-01-command-executor", List.of(Kind.BIG), Map.of()),
             new Scenario("health-02-checks", List.of(Kind.BIG), Map.of()),
@@ -56,7 +55,7 @@ class ReplayTest {
             new Scenario("volumes-01-grow-shrink-shared", List.of(Kind.ALSO_BIG), Map.of()),
             new Scenario("two-agents-01-accept", List.of(Kind.OF_RACK_1, Kind.OF_RACK_2), Map.of()),
             // It leaves its first agent gone for good.
-            new Scenario("deactivate-01", List.of(Kind.BIG, Kind.ALSO_BIG), Map.of()),
+            new Scenario("deactivate-01", List.of(Kind.BIG, Kind.ALSO_BIG), Map.of(18, cluster -> cluster.restartAgent(Kind.BIG))),
             new Scenario("min-allocatable-01", List.of(Kind.OF_RACK_2, Kind.OF_RACK_1), Map.of()),
             // It leaves guarantees behind.
             new Scenario("quota-01-limits", List.of(Kind.OF_RACK_2, Kind.OF_RACK_1), Map.of()));

@@ -1,5 +1,7 @@
 package io.moorage.endtoend;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.moorage.cli.client.MasterAddress;
@@ -45,7 +47,10 @@ final class ReplayedCluster implements AutoCloseable {
     private final String address = "127.0.0.1:" + OneMachine.freePort();
     private MoorProcess master;
     private final Map<Kind, Agent> agents = new EnumMap<>(Kind.class);
-    private List<Kind> named = List.of();
+    /** Replaced before the next scenario, because every recording starts with new agents. */
+private final Set<Kind> reregistered = new HashSet<>();
+
+private List<Kind> named = List.of();
     private int agentsStarted;
     private boolean agentAwaited;
     final MasterClient client = new MasterClient(MasterAddress.parse(address, "the test"), "the test");
@@ -82,7 +87,7 @@ final class ReplayedCluster implements AutoCloseable {
         named = kinds;
         try {
             for (var kind : List.copyOf(agents.keySet())) {
-                if (!kinds.contains(kind)) {
+                if (reregistered.remove(kind) || !kinds.contains(kind)) {
                     client.post("/moorage/v1/agents/%s/gone".formatted(id(kind)), Optional.empty());
                     agents.remove(kind).process().killHard();
                 }
@@ -166,7 +171,7 @@ final class ReplayedCluster implements AutoCloseable {
         await("the agent is unreachable", () -> slave(kind).isMissingNode());
     }
 
-    void returnAgent(Kind kind) {
+    void returnAgent(Kind kind) { reregistered.add(kind);
         try {
             agents.get(kind).process().startAgain();
         } catch (IOException e) {
@@ -175,7 +180,12 @@ final class ReplayedCluster implements AutoCloseable {
         await("the agent is back", () -> slave(kind).path("active").asBoolean());
     }
 
-    /** kill -9 of the master, which starts anew while the agent hears and says nothing. */
+    /** Kills the agent, starts it again and waits until it has reregistered. */
+void restartAgent(Kind kind) { reregistered.add(kind);
+try { agents.get(kind).process().killHard(); agents.get(kind).process().startAgain(); } catch (IOException e) { throw new UncheckedIOException(e); } catch (InterruptedException e) { throw new AssertionError(e); }
+await("the agent has reregistered", () -> slave(kind).has("reregistered_time")); }
+
+/** kill -9 of the master, which starts anew while the agent hears and says nothing. */
     void restartMaster(Kind silenced) {
         try {
             agents.get(silenced).process().signal("STOP");
@@ -194,7 +204,7 @@ final class ReplayedCluster implements AutoCloseable {
         return agentAwaited ? path + (path.contains("?") ? "&" : "?") + "partial=true" : path;
     }
 
-    void wakeAgent(Kind kind) {
+    void wakeAgent(Kind kind) { reregistered.add(kind);
         agentAwaited = false;
         try {
             agents.get(kind).process().signal("CONT");

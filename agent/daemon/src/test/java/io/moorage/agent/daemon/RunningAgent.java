@@ -100,7 +100,15 @@ final class RunningAgent implements AutoCloseable {
                 Optional.empty(),
                 new TreeMap<>(labels),
                 discovery);
-        var terms = LaunchTerms.of(
+return launch(framework, task); }
+
+/** Launches a task group with one member, and returns when it runs. */
+ContainerConfig launchGroup(FrameworkId framework, String id) throws Exception {
+return launch(framework, TaskInfo.builder(new TaskId(id), FakeMaster.AGENT).name(id).resources(Resources.of(0.1, 32, 0)).command(CommandInfo.shell("sleep 1000", Map.of()))
+.executor(Optional.of(ExecutorInfo.builtIn(new ExecutorId(id + "-executor"), Resources.of(0.1, 32, 0)))).group(List.of(new TaskId(id))).build()); }
+
+private ContainerConfig launch(FrameworkId framework, TaskInfo task) throws Exception {
+var terms = LaunchTerms.of(
                 new Role("trace"),
                 new FrameworkInfo(
                                 "bg",
@@ -111,10 +119,10 @@ final class RunningAgent implements AutoCloseable {
                                 "",
                                 "")
                         .ofPrincipal(Optional.of("bg-principal")));
-        master.say(new ToAgent.Launch(framework, version, List.of(task), terms));
+        master.say(new ToAgent.Launch(framework, version, List.of(task), terms, task.executor().map(ExecutorInfo::executorId).stream().toList()));
         acknowledge(TaskState.TASK_RUNNING);
         return containers.running.values().stream()
-                .filter(config -> config.task().equals(task))
+                .filter(config -> config.task().taskId().equals(task.taskId()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -236,8 +236,7 @@ public final class Chronicle {
                 now));
         reported.forEach((key, task) -> {
             var earlier = Optional.ofNullable(tasks.get(key))
-                    .or(() -> past(key.frameworkId()).find(key))
-                    .map(TaskStory::statuses)
+                    .map(TaskStory::statuses).or(() -> past(key.frameworkId()).find(key).map(TaskStory::statusesWhileReachable))
                     .orElse(List.of());
             var story = new TaskStory(key, task.info(), task.role(), task.agentId(), task.state(), earlier);
             var replaced = tasks.put(key, story);
@@ -324,9 +323,7 @@ public final class Chronicle {
                             now));
             var ended = named.with(status.state(), Optional.of(status));
             if (state == TaskState.TASK_UNREACHABLE) {
-                // It may come back, and goes on with what its agent said of it.
-                past(task.key().frameworkId())
-                        .lose(named.with(status.state(), Optional.empty()), turnNumber, tasksMax());
+                past(task.key().frameworkId()).lose(ended, turnNumber, tasksMax());
             } else {
                 complete(ended);
             }

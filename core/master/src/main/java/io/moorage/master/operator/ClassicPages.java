@@ -33,11 +33,11 @@ final class ClassicPages {
             TaskState.TASK_ERROR,
             TaskState.TASK_UNREACHABLE);
 
-    /** By the newest status, one without before all others; of two at once, by id. */
+    /** By the first status as in Mesos, one without before all others; of two at once, by id. */
     private static final Comparator<TaskStory> BY_TIME = Comparator.<TaskStory>comparingDouble(
                     task -> task.statuses().isEmpty()
                             ? 0
-                            : StatusMessages.seconds(task.statuses().getLast().timestamp()))
+                            : StatusMessages.seconds(task.statuses().getFirst().timestamp()))
             .thenComparing(task -> task.key().frameworkId().value())
             .thenComparing(task -> task.key().taskId().value());
 

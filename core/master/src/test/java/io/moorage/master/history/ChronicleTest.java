@@ -211,7 +211,7 @@ class ChronicleTest {
         // then
         var lost = chronicle.framework(FRAMEWORK).unreachable().getFirst();
         assertThat(lost.state()).isEqualTo(TaskState.TASK_UNREACHABLE);
-        assertThat(statuses(lost)).containsExactly(TaskState.TASK_RUNNING);
+        assertThat(statuses(lost)).containsExactly(TaskState.TASK_RUNNING, TaskState.TASK_UNREACHABLE);
         assertThat(told()).endsWith(TaskState.TASK_UNREACHABLE);
         assertThat(heard.getLast()).isEqualTo(new Happening.AgentRemoved(AGENT));
 

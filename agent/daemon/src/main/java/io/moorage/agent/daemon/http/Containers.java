@@ -56,7 +56,7 @@ final class Containers {
                 .set(
                         "container_id",
                         builder("ContainerID")
-                                .set("value", executor.containerId())
+                                .set("value", executor.containerId()).set("parent", executor.parentId().map(parent -> StatusMessages.id("ContainerID", parent)))
                                 .build())
                 .set("executor_pid", executor.pid())
                 .build();

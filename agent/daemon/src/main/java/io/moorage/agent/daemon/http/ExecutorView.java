@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.api.ContainerId;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.api.ExecutorInfo;
@@ -85,7 +86,10 @@ record ExecutorView(
                 : tasks.stream().map(task -> of(task, Optional.empty(), List.of(task), List.of()));
     }
 
-    private static Optional<ContainerConfig.Parent> parent(TaskView task) {
+    /** Returns the ID of the executor's container if this entry is a member of a task group. */
+Optional<ContainerId> parentId() { return tasks.stream().findFirst().flatMap(ExecutorView::parent).map(ContainerConfig.Parent::containerId).filter(parent -> !parent.value().equals(containerId)); }
+
+private static Optional<ContainerConfig.Parent> parent(TaskView task) {
         return task.held().container().flatMap(ContainerConfig::parent);
     }
 
