@@ -10,6 +10,7 @@ public final class SecretRules {
     /** The number of variables, files and pull credentials that one task can take from secrets. */
     public static final int USES_MAX = 64;
 
+    private static final int INLINE_BYTES_MAX = 256 * 1024;
     private static final int LENGTH_MAX = 256;
     private static final Pattern NAME = Pattern.compile("/?\\w[\\w.-]*(/\\w[\\w.-]*)*");
 
@@ -58,6 +59,13 @@ public final class SecretRules {
         return Stream.of(
                         Stream.of(
                                 countProblem(references.size()),
+                                unless(
+                                        references.stream()
+                                                        .mapToLong(SecretReference::inlineBytes)
+                                                        .sum()
+                                                <= INLINE_BYTES_MAX,
+                                        "The inline secrets exceed %d bytes. Use type REFERENCE."
+                                                .formatted(INLINE_BYTES_MAX)),
                                 unless(hasImage || task.pullSecret().isEmpty(), "Pull credentials need an image.")),
                         references.stream().map(reference -> nameProblem(reference.name())),
                         task.secrets().keySet().stream().map(SecretRules::variableProblem),

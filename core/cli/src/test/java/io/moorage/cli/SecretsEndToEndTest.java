@@ -141,6 +141,8 @@ class SecretsEndToEndTest {
                 && client.get("/v2/apps/web").json().at("/app/tasksHealthy").asInt() == 1);
         assertThat(moor("explain", "web")).doesNotContain("Waiting for secret");
         assertThat(moor("secret", "list")).containsPattern("db/pw +red");
+        launchWithInlineSecrets();
+        await(() -> proofs() == 4);
         assertNoLeak();
 
         // and the files outlive the agent, but not the task
@@ -149,7 +151,7 @@ class SecretsEndToEndTest {
         startAgent();
         await(() -> terminal().run("exec", "web", "--", "cat", "in/pw").output().equals(VALUE));
         moor("rm", "web");
-        assertThat(links).hasSize(3);
+        assertThat(links).hasSize(4);
         await(() -> links.stream().noneMatch(Files::exists));
     }
 
@@ -173,6 +175,44 @@ class SecretsEndToEndTest {
         } finally {
             shell("docker ps -aq -f ancestor=%1$s | xargs -r docker rm -f; docker rmi %1$s".formatted(image));
         }
+    }
+
+    private void launchWithInlineSecrets() throws Exception {
+        var subscribed = http.send(
+                schedulerCall(
+                                "{'type':'SUBSCRIBE','subscribe':{'framework_info':{'name':'own','user':'','checkpoint':true,'failover_timeout':600}}}")
+                        .build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+        try (var stream = subscribed.body()) {
+            var offer = TokenHolder.nextRecord(stream, "OFFERS").at("/offers/offers/0");
+            var secret = "'type':'SECRET','secret':{'type':'VALUE','value':{'data':'%s'}}"
+                    .formatted(Base64.getEncoder().encodeToString(VALUE.getBytes(ISO_8859_1)));
+            var accept = schedulerCall("""
+{'type':'ACCEPT','framework_id':%s,'accept':{'offer_ids':[%s],'operations':[{'type':'LAUNCH','launch':{'task_infos':[
+ {'name':'t','task_id':{'value':'t'},'agent_id':%s,'resources':%s,
+  'command':{'value':'%s','environment':{'variables':[{'name':'PW',%s}]}},
+  'container':{'type':'MESOS','volumes':[{'mode':'RO','container_path':'in/pw','source':{%s}}]}}]}}]}}""".formatted(
+                                    offer.path("framework_id"),
+                                    offer.path("id"),
+                                    offer.path("agent_id"),
+                                    offer.path("resources"),
+                                    PROVE,
+                                    secret,
+                                    secret))
+                    .header(
+                            "mesos-stream-id",
+                            subscribed.headers().firstValue("mesos-stream-id").orElseThrow());
+            assertThat(http.send(accept.build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .isEmpty();
+            assertThat(TokenHolder.nextRecord(stream, "UPDATE\"").toString()).contains("TASK_STARTING");
+        }
+    }
+
+    private HttpRequest.Builder schedulerCall(String json) {
+        return HttpRequest.newBuilder(URI.create("http://" + address() + "/api/v1/scheduler"))
+                .headers("content-type", "application/json", "accept", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
     }
 
     private void assertNoLeak() throws Exception {

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.RoleUser;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -139,18 +143,84 @@ class TenancyEndToEndTest {
     }
 
     @Test
-    void shouldNotNameTheOtherTenantOnAnyOtherRoute() throws Exception {
-        var paths = """
-        /v2/info /v2/leader /v1/scheduler/stats/mean /state-summary /slaves /quota /weights /flags /metrics
-        /metrics/snapshot /maintenance/status /files/debug ~agents ~plugins ~tokens ~quota ~weights ~priorities
-        ~access ~allocator ~grid ~masters ~maintenance/status ~workloads ~explain/work/service/ ~explain/work/cron/
-        ~explain/roles/blue ~secrets ~restore""";
-        for (var path : paths.replace("~", "/moorage/v1/").split("\\s", -1)) {
-            assertThat(blue.send("GET " + path))
-                    .as(path)
-                    .matches("(?s)(200|403).*")
-                    .doesNotContain("pink");
+    @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldRevealAndChangeNothingOfOthersOnAnyRoute() throws Exception {
+        // given a tenant without workloads, whose requests therefore must all have no effect
+        var gray = TokenHolder.create(up, "gray --role gray");
+        var requests = requestsForBlue();
+        assertThat(requests)
+                .contains(
+                        "GET /state",
+                        "DELETE /v2/groups",
+                        "POST /v2/apps/blue-app/restart",
+                        "DELETE /v1/scheduler/task/kill/blue-cron",
+                        "GET /moorage/v1/batch/blue-batch/results");
+        var before = stateOfBlue();
+
+        // when
+        for (var request : requests) {
+            var response = gray.stream(request.startsWith("P") ? request + " {}" : request);
+            try (var body = response.body()) {
+                if (response.headers().firstValue("content-type").orElse("").contains("event-stream")) {
+                    continue;
+                }
+                var text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(text).as(request).doesNotContain("pink", "sleep 600", "uid=");
+                // An error message may repeat the request.
+                if (!request.contains("blue") || response.statusCode() < 400) {
+                    assertThat(text).as(request).doesNotContain("blue");
+                }
+            }
         }
+
+        // then
+        assertThat(stateOfBlue()).isEqualTo(before);
+    }
+
+    private static Set<String> requestsForBlue() throws Exception {
+        var task = task(blue, "blue-app").orElseThrow();
+        var framework = task.path("framework_id").asText();
+        var requests = new TreeSet<String>();
+        for (var route : RouteCatalog.ofMaster(up.home().resolve("routes"))) {
+            requests.add(route.replace("frameworks/:id", "frameworks/" + framework)
+                            .replace(
+                                    "agents/:id",
+                                    "agents/" + task.path("slave_id").asText())
+                            .replace("plugins/:id", "plugins/service")
+                            .replace(":frameworkId", framework)
+                            .replace(":taskId", task.path("id").asText())
+                            .replaceAll(
+                                    "masters/:\\w+",
+                                    "masters/"
+                                            + blue.request("GET /")
+                                                    .build()
+                                                    .uri()
+                                                    .getAuthority())
+                            .replaceAll(":[a-zA-Z]+|\\*", "blue")
+                    + (route.endsWith("/file") ? "?path=stdout" : ""));
+        }
+        requests.addAll(RouteCatalog.ofFramework("marathon-like", "/v2", "blue-app"));
+        requests.addAll(RouteCatalog.ofFramework("chronos-like", "/v1/scheduler", "blue-cron"));
+        requests.addAll(RouteCatalog.ofFramework("batch", "/moorage/v1/batch", "blue-batch"));
+        Map.of("service/", "blue-app", "cron/", "blue-cron", "batch/", "blue-batch")
+                .forEach((kind, id) -> Stream.of("/moorage/v1/workloads/", "/moorage/v1/explain/work/")
+                        .flatMap(root -> Stream.of(root + kind, root + kind + id))
+                        .flatMap(RouteCatalog::everyMethod)
+                        .forEach(requests::add));
+        return requests;
+    }
+
+    private static List<Object> stateOfBlue() throws Exception {
+        return List.of(
+                blue.json("/v2/apps"),
+                blue.json("/v1/scheduler/jobs"),
+                task(blue, "blue-app"),
+                task(blue, "blue-cron"),
+                task(blue, "blue-batch"));
+    }
+
+    @Test
+    void shouldNotNameTheOtherTenantInOperatorCallsOrExplanations() throws Exception {
         for (var call : List.of("STATE", "TASKS", "FRAMEWORKS", "EXECUTORS", "AGENTS", "ROLES")) {
             assertThat(blue.send("POST /api/v1 {'type':'GET_%s'}".formatted(call)))
                     .startsWith("200")
@@ -161,7 +231,8 @@ class TenancyEndToEndTest {
         assertThat(blue.send(explain + "?role=blue&cpus=1.99"))
                 .startsWith("200")
                 .doesNotContain("pink");
-        for (var request : List.of(explain, explain + "?role=pink", "DELETE /moorage/v1/frameworks/" + framework)) {
+        assertThat(blue.send(explain)).startsWith("200").contains("blue").doesNotContain("pink");
+        for (var request : List.of(explain + "?role=pink", "DELETE /moorage/v1/frameworks/" + framework)) {
             assertThat(blue.send(request)).as(request).startsWith("403");
         }
     }

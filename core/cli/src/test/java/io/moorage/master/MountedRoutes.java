@@ -14,4 +14,17 @@ public final class MountedRoutes {
                 .distinct()
                 .toList();
     }
+
+    /** Returns each route as {@code METHOD PATH}; a route for all methods has the given ones. */
+    public static List<String> requests(Master master, List<String> allMethods) {
+        return master.routes().stream()
+                .filter(route -> route.getPath() != null)
+                .flatMap(route -> (route.methods() == null || route.methods().isEmpty()
+                                ? allMethods.stream()
+                                : route.methods().stream().map(method -> method.name()))
+                        .map(method -> method + " " + route.getPath()
+                                + (route.isExactPath() || !route.getPath().endsWith("/") ? "" : "*")))
+                .distinct()
+                .toList();
+    }
 }

@@ -13,6 +13,9 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
@@ -71,6 +74,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).preempt();
         new Play(SEEDS, reached).runExecutor();
         new Play(SEEDS, reached).restore();
+        new Play(SEEDS, reached).exempt();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
                 SEEDS + SEEDS_WITH_IDENTITY,
@@ -131,6 +135,12 @@ class RandomTurnsTest {
                     scene.live(agent.id()).session(),
                     new ExecutorKey(framework.id(), executor.executorId()),
                     new ExitStatus.Unknown()));
+        }
+
+        void exempt() {
+            scene.enforcing(new LaunchPolicy(Map.of(), Optional.of(LaunchRules.RESTRICTED), false));
+            scene.framework("web").call(new SchedulerCall.DeclareStored(List.of("access")));
+            sameInTheRegistry();
         }
 
         void restore() {

@@ -362,9 +362,9 @@ public final class Master implements AutoCloseable {
                 visible,
                 config.limits().engine().allocation().fairShareExcluded(),
                 version());
-        var frameworks = new SchedulerRoutes(vertx, loop, tickets, streams, authority, auditLog, chronicle);
-        var router = NativeRoutes.router(vertx, parts, frameworks::mount);
         var secrets = startSecrets();
+        var frameworks = new SchedulerRoutes(vertx, loop, tickets, streams, authority, auditLog, chronicle, secrets);
+        var router = NativeRoutes.router(vertx, parts, frameworks::mount);
         new MembershipRoutes(membership, loop, authority, secrets.exchange()).mount(router);
         new SecretRoutes(secrets, loop, authority, tickets).mount(router);
         new BackupRoutes(parts, data.plugins()).mount(router);

@@ -41,6 +41,7 @@ class BackupTest {
                         .ask("POST", "/moorage/v1/backup", "")
                         .statusCode());
             }
+            ops.ask("PUT", "/moorage/v1/secrets/db", "{\"value\":\"hunter2\"}");
             backup = RunningMaster.HTTP
                     .send(
                             ops.request("POST", "/moorage/v1/backup", "").build(),
@@ -71,6 +72,7 @@ class BackupTest {
         try (var master = Asker.start(target, Acls.NONE, "ops")) {
             var ops = Asker.basic(master, "ops");
             assertThat(ops.ask("GET", "/moorage/v1/tokens", "").body()).contains("ann");
+            assertThat(ops.ask("GET", "/moorage/v1/secrets", "").body()).contains("\"db\"", "\"keyAvailable\":false");
             assertThat(ops.ask("GET", "/board/things", "").statusCode()).isEqualTo(200);
             assertThat(ops.ask("POST", "/board/things", "{}").statusCode()).isEqualTo(423);
             assertThat(ops.ask("POST", "/moorage/v1/restore/confirm", "").statusCode())
@@ -113,5 +115,19 @@ class BackupTest {
         var manifest =
                 new BackupManifest(1, new ClusterId("c"), Instant.EPOCH, List.of("future"), List.of(), List.of());
         assertThatThrownBy(manifest::checkSupported).hasMessageContaining("newer version");
+    }
+
+    @Test
+    void shouldRestoreSecretsWithTheGeneratedKey() throws Exception {
+        var target = dir.resolve("data");
+        restore(backup, target);
+        Files.copy(source.resolve("secret"), target.resolve("secret"));
+
+        try (var master = Asker.start(target, Acls.NONE, "ops")) {
+            assertThat(Asker.basic(master, "ops")
+                            .ask("GET", "/moorage/v1/secrets", "")
+                            .body())
+                    .contains("\"db\"", "\"keyAvailable\":true");
+        }
     }
 }

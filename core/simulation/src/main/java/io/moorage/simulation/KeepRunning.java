@@ -12,6 +12,7 @@ import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
@@ -52,6 +53,9 @@ public record KeepRunning(String name, Role role, String command, Resources reso
     static final String IN_EXECUTOR = "executor";
     /** The command that launches the tasks of each offer as one group. */
     static final String IN_GROUP = "group";
+
+    /** Tasks use the secret of this name if their framework's name starts with it. */
+    static final String SECRET = "secret";
 
     static final ExecutorInfo EXECUTOR = ExecutorInfo.process(
             new ExecutorId("shared"), Resources.of(0.25, 32, 0), CommandInfo.shell("run", Map.of()));
@@ -177,6 +181,9 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 var task = TaskInfo.builder(new TaskId(id), offer.agentId())
                         .name(spec.name)
                         .resources(chosen.get());
+                if (spec.name.startsWith(SECRET)) {
+                    task.secrets(new TreeMap<>(Map.of("PASSWORD", new SecretReference(SECRET, Optional.empty()))));
+                }
                 tasks.add((spec.command.equals(IN_EXECUTOR)
                                 ? task.executor(Optional.of(EXECUTOR))
                                 : task.command(CommandInfo.shell(spec.command, Map.of())))

@@ -15,9 +15,11 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.Frame;
 import io.moorage.link.LinkMessage;
 import io.moorage.link.ToAgent;
@@ -44,6 +46,7 @@ public final class SimAgent implements SimLink.End {
     private final String name;
     private AgentInfo info;
     private final SimHost host;
+    private final SimSecrets secrets;
     private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
     private final CompletionInvariant completion;
     private SimLog<JournalRecord> journal = new SimLog<>();
@@ -71,6 +74,7 @@ public final class SimAgent implements SimLink.End {
         this.name = info.hostname();
         this.info = info;
         this.host = new SimHost(world, name, behaviour);
+        secrets = new SimSecrets(world, this::launch);
         completion = new CompletionInvariant(world, this);
     }
 
@@ -187,6 +191,7 @@ public final class SimAgent implements SimLink.End {
         syncing = false;
         wakeAt = Optional.empty();
         host.abandon();
+        secrets.stop();
         executors.values().forEach(SimExecutor::disconnect);
         for (var link : links.values()) {
             link.closeAgentSide();
@@ -196,6 +201,7 @@ public final class SimAgent implements SimLink.End {
 
     /** As production does: who is not taken tries again less and less often. */
     private void dial() {
+        secrets.disconnected();
         int mine = life;
         var wait = world.between(pause.dividedBy(2), pause);
         pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
@@ -221,6 +227,7 @@ public final class SimAgent implements SimLink.End {
             if (message instanceof ToAgent toAgent) {
                 Epoch epoch = frame.epoch().orElseThrow(() -> world.broken("A master's frame has no epoch."));
                 pause = toAgent instanceof ToAgent.Registered ? PAUSE_MIN : pause;
+                secrets.received(link, toAgent);
                 handle(new AgentInput.FromMaster(link.id(), epoch, toAgent));
             } else {
                 throw world.broken("An agent received an unexpected message: " + message);
@@ -272,12 +279,12 @@ public final class SimAgent implements SimLink.End {
                 }
             }
             case AgentOutput.KeepVolumes order -> host.keepVolumes(order.volumes());
-            case AgentOutput.Launch launch -> launch(launch.config());
+            case AgentOutput.Launch launch -> secrets.launch(launch.config());
             case AgentOutput.ToExecutor to ->
                 Optional.ofNullable(executors.get(to.containerId())).ifPresent(executor -> executor.on(to.event()));
 
             case AgentOutput.Resize resize -> {}
-            case AgentOutput.Signal signal -> host.signal(signal.containerId(), signal.signal());
+            case AgentOutput.Signal signal -> signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> host.remove(remove.containerId());
             case AgentOutput.Recover recover ->
                 host.recover(recover.known(), event -> handle(new AgentInput.Container(event)));
@@ -373,6 +380,14 @@ public final class SimAgent implements SimLink.End {
                 handle(new AgentInput.Deadline());
             }
         });
+    }
+
+    private void signal(ContainerId id, int signal) {
+        if (secrets.cancel(id)) {
+            host.tell(new ContainerEvent.Exited(id, new ExitStatus.Signalled(signal), ""));
+        } else {
+            host.signal(id, signal);
+        }
     }
 
     private void launch(ContainerConfig config) {

@@ -3,6 +3,7 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.RegistrationCheck;
@@ -27,6 +28,7 @@ final class SimAgentLinks implements SimLink.End {
     private final Set<Bug> bugs;
     private final Supplier<Optional<Epoch>> leading;
     private final Consumer<Command> loop;
+    private final Supplier<Optional<ClusterState>> state;
     private final Map<Long, SimLink> links = new HashMap<>();
     private final Map<Long, AgentId> agents = new HashMap<>();
 
@@ -34,7 +36,13 @@ final class SimAgentLinks implements SimLink.End {
      * @param bugs seeded later, maybe
      * @param leading the term in which the master leads, if it does
      */
-    SimAgentLinks(SimWorld world, Set<Bug> bugs, Supplier<Optional<Epoch>> leading, Consumer<Command> loop) {
+    SimAgentLinks(
+            SimWorld world,
+            Set<Bug> bugs,
+            Supplier<Optional<Epoch>> leading,
+            Supplier<Optional<ClusterState>> state,
+            Consumer<Command> loop) {
+        this.state = state;
         this.world = world;
         this.bugs = bugs;
         this.leading = leading;
@@ -123,17 +131,27 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> {}
-            case ToMaster.ResolveSecrets request -> {}
+
             case ToMaster.ReadInput request -> {}
+            case ToMaster.ResolveSecrets request ->
+                state.get()
+                        .ifPresent(current -> send(
+                                leading.get().orElseThrow(),
+                                link.id(),
+                                SimSecrets.resolve(current, registered(agentId), request)));
             case ToMaster.FileListing listing -> {}
         }
     }
 
     private void fromAgent(@Nullable AgentId agentId, Function<AgentId, Command> command) {
+        loop.accept(command.apply(registered(agentId)));
+    }
+
+    private AgentId registered(@Nullable AgentId agentId) {
         if (agentId == null) {
             throw world.broken("An agent sent a message before it was registered.");
         }
-        loop.accept(command.apply(agentId));
+        return agentId;
     }
 
     @Override

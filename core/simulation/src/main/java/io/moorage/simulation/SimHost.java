@@ -181,7 +181,7 @@ public final class SimHost {
         }
     }
 
-    private void tell(ContainerEvent event) {
+    void tell(ContainerEvent event) {
         listener.ifPresent(heard -> world.after(world.skewed(Duration.ofNanos(100_000), Duration.ofMillis(5)), () -> {
             if (listener.equals(Optional.of(heard))) {
                 heard.on(event);

@@ -97,6 +97,7 @@ public final class SimMaster {
                 world,
                 bugs,
                 () -> leadership.filter(current -> process.running()).map(Leadership::epoch),
+                this::released,
                 command -> post(() -> submit(command)));
         this.allocation = new AllocationCheck(world);
         this.explanations = new ExplanationCheck(world);

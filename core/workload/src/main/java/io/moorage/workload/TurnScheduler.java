@@ -72,6 +72,9 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         if (delivery.event() instanceof Requested requested) {
             respond(turn, requested);
         } else {
+            if (delivery.event() instanceof SchedulerEvent.Subscribed && this instanceof AdmittedWorkloads stored) {
+                turn.call(stored.declaration());
+            }
             on(turn, delivery.event());
         }
         settle(turn);
@@ -120,7 +123,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
 
     /** Returns the caller's stored workloads that violate the launch policy, with the reasons, for {@code moor doctor}. */
     protected Map<String, String> violations(Turn turn) {
-        return Map.of();
+        return this instanceof AdmittedWorkloads stored ? stored.violationsFor(turn.caller()) : Map.of();
     }
 
     private Response explain(Turn turn, String rest) {

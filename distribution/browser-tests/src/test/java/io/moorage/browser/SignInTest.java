@@ -80,6 +80,13 @@ class SignInTest extends PageTest {
                 response -> response.url().contains("/explain/frameworks/"),
                 () -> button("Explain /pink-app").click());
         Assertions.assertThat(explanation.status()).isEqualTo(200);
+
+        page.navigate(URI.create(up.url()).resolve("/#/frameworks").toString());
+        var frameworkId = URI.create(explanation.url()).getPath().replaceFirst(".*/", "");
+        var ofFramework = page.waitForResponse(
+                response -> response.url().endsWith(frameworkId),
+                () -> button("Explain " + frameworkId).click());
+        Assertions.assertThat(ofFramework.text()).contains("pink").doesNotContain("blue");
     }
 
     private String post(String path, Map<String, Object> body) throws IOException {

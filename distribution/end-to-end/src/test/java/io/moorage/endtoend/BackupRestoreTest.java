@@ -2,9 +2,11 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -51,11 +53,12 @@ class BackupRestoreTest {
 
     @Test
     @Timeout(600)
-    void shouldKeepTasksVolumesAndPluginsAndGrowToThreeMasters() throws Exception {
+    void shouldKeepTasksVolumesSecretsAndPluginsAndGrowToThreeMasters() throws Exception {
         // given a backup, and a newer term, agent, volume and app
         address = LostLeaderTest.freeAddress();
         var lost = startCluster();
         startAgent("east");
+        setSecret();
         var oldTask = runApp("old");
         assertThat(moor("backup ~/backup")).contains("1 installed plugin", "omits the keys");
         assertThat(Files.getPosixFilePermissions(home.resolve("backup")))
@@ -159,6 +162,17 @@ class BackupRestoreTest {
         awaitOutput("agents", "east");
     }
 
+    /** Stores the value that every app checks before it reports its pid. */
+    private void setSecret() {
+        var stdin = System.in;
+        System.setIn(new ByteArrayInputStream("hunter2".getBytes(StandardCharsets.UTF_8)));
+        try {
+            moor("secret set db");
+        } finally {
+            System.setIn(stdin);
+        }
+    }
+
     private Path createVolume() throws IOException {
         awaitOutput("reserve A1 db disk:100");
         moor("volume create A1 db pgdata --size 50 --path data");
@@ -177,7 +191,9 @@ class BackupRestoreTest {
                         .put("id", id)
                         .put("cpus", 0.1)
                         .put("mem", 16)
-                        .put("cmd", "echo $$ >%s; exec sleep 1000".formatted(pid))
+                        .<ObjectNode>set("secrets", Json.read("{\"s\":{\"source\":\"db\"}}"))
+                        .<ObjectNode>set("env", Json.read("{\"PW\":{\"secret\":\"s\"}}"))
+                        .put("cmd", "test $PW = hunter2 && echo $$ >%s; exec sleep 1000".formatted(pid))
                         .toString());
         moor("run ~/app.json");
         await(id + " runs", () -> Optional.of(pid).filter(file -> file.toFile().length() > 0));

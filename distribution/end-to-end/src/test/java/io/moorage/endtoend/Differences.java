@@ -139,7 +139,9 @@ final class Differences {
     /** Lists whose items have names: each is compared with its namesake, wherever that stands. False if they are no such lists. */
     private boolean compareNamed(String place, String path, ArrayNode theirs, ArrayNode mine, List<String> found) {
         // The frameworks of several scenarios use the same task names.
-boolean repeats = path.equals(".tasks"); var recorded = byName(theirs, repeats); var said = byName(mine, repeats);
+        boolean repeats = path.equals(".tasks");
+        var recorded = byName(theirs, repeats);
+        var said = byName(mine, repeats);
         if (recorded.isEmpty() || said.isEmpty()) {
             return false;
         }
@@ -169,7 +171,10 @@ boolean repeats = path.equals(".tasks"); var recorded = byName(theirs, repeats);
                             .map(JsonNode::asText)
                             .findFirst()
                             .orElse("");
-            while (repeats && named.containsKey(name)) { name += "+"; } if (name.isEmpty() || named.put(name, item) != null) {
+            while (repeats && named.containsKey(name)) {
+                name += "+";
+            }
+            if (name.isEmpty() || named.put(name, item) != null) {
                 return Optional.empty();
             }
         }

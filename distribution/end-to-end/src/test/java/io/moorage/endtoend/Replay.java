@@ -100,7 +100,9 @@ final class Replay implements AutoCloseable {
             var body = exchange.request().text();
             if (body.contains("\"type\":\"SUPPRESS\"") && i + 1 < exchanges.size()) {
                 translated(exchanges.get(i + 1).request().text()); // an offer that it has already comes no more
-            } else if (exchange.opensStream()) { awaitFailedOverStreams(); } else if (body.contains("\"type\":\"TEARDOWN\"")) {
+            } else if (exchange.opensStream()) {
+                awaitFailedOverStreams();
+            } else if (body.contains("\"type\":\"TEARDOWN\"")) {
                 streams.forEach((opened, stream) -> {
                     var streamId = opened.answer().header("mesos-stream-id");
                     if (!streamId.isEmpty()
@@ -114,14 +116,23 @@ final class Replay implements AutoCloseable {
     }
 
     /** Lets a stream that a failover closes receive its recorded updates first. */
-private void awaitFailedOverStreams() {
-streams.forEach((opened, stream) -> {
-if (opened.events().getLast().at("/error/message").asText().equals("Framework failed over")) {
-var updates = opened.events().stream().filter(event -> event.has("update")).map(StreamComparison::what).toList();
-stream.await(() -> Optional.of(true).filter(done -> stream.events().stream().map(StreamComparison::what).toList().containsAll(updates)));
-}});}
+    private void awaitFailedOverStreams() {
+        streams.forEach((opened, stream) -> {
+            if (opened.events().getLast().at("/error/message").asText().equals("Framework failed over")) {
+                var updates = opened.events().stream()
+                        .filter(event -> event.has("update"))
+                        .map(StreamComparison::what)
+                        .toList();
+                stream.await(() -> Optional.of(true)
+                        .filter(done -> stream.events().stream()
+                                .map(StreamComparison::what)
+                                .toList()
+                                .containsAll(updates)));
+            }
+        });
+    }
 
-/** Recorded masters had ports that end in 0, and their agents the next ones. */
+    /** Recorded masters had ports that end in 0, and their agents the next ones. */
     private URI asked(Exchange exchange) {
         var host = exchange.request().header("host");
         int agent = host.charAt(host.length() - 1) - '1';

@@ -37,7 +37,8 @@ class ReplayTest {
             .map(name -> new Scenario(name, List.of(Kind.BIG), Map.of()))
             .toList();
 
-    private static final List<Scenario> AFTER = List.of( new Scenario("kill-policy-01", List.of(Kind.BIG), Map.of()),
+    private static final List<Scenario> AFTER = List.of(
+            new Scenario("kill-policy-01", List.of(Kind.BIG), Map.of()),
             new Scenario("max-completion-time-01", List.of(Kind.BIG), Map.of()),
             new Scenario("health-01-command-executor", List.of(Kind.BIG), Map.of()),
             new Scenario("health-02-checks", List.of(Kind.BIG), Map.of()),
@@ -55,7 +56,10 @@ class ReplayTest {
             new Scenario("volumes-01-grow-shrink-shared", List.of(Kind.ALSO_BIG), Map.of()),
             new Scenario("two-agents-01-accept", List.of(Kind.OF_RACK_1, Kind.OF_RACK_2), Map.of()),
             // It leaves its first agent gone for good.
-            new Scenario("deactivate-01", List.of(Kind.BIG, Kind.ALSO_BIG), Map.of(18, cluster -> cluster.restartAgent(Kind.BIG))),
+            new Scenario(
+                    "deactivate-01",
+                    List.of(Kind.BIG, Kind.ALSO_BIG),
+                    Map.of(18, cluster -> cluster.restartAgent(Kind.BIG))),
             new Scenario("min-allocatable-01", List.of(Kind.OF_RACK_2, Kind.OF_RACK_1), Map.of()),
             // It leaves guarantees behind.
             new Scenario("quota-01-limits", List.of(Kind.OF_RACK_2, Kind.OF_RACK_1), Map.of()));

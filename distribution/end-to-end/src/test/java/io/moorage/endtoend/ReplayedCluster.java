@@ -1,7 +1,5 @@
 package io.moorage.endtoend;
 
-import java.util.HashSet;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.moorage.cli.client.MasterAddress;
@@ -14,9 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** A master with the agents that a recorded one had, in processes of their own. An agent that a scenario does not name is taken away for good. */
@@ -48,9 +48,9 @@ final class ReplayedCluster implements AutoCloseable {
     private MoorProcess master;
     private final Map<Kind, Agent> agents = new EnumMap<>(Kind.class);
     /** Replaced before the next scenario, because every recording starts with new agents. */
-private final Set<Kind> reregistered = new HashSet<>();
+    private final Set<Kind> reregistered = new HashSet<>();
 
-private List<Kind> named = List.of();
+    private List<Kind> named = List.of();
     private int agentsStarted;
     private boolean agentAwaited;
     final MasterClient client = new MasterClient(MasterAddress.parse(address, "the test"), "the test");
@@ -171,7 +171,8 @@ private List<Kind> named = List.of();
         await("the agent is unreachable", () -> slave(kind).isMissingNode());
     }
 
-    void returnAgent(Kind kind) { reregistered.add(kind);
+    void returnAgent(Kind kind) {
+        reregistered.add(kind);
         try {
             agents.get(kind).process().startAgain();
         } catch (IOException e) {
@@ -181,11 +182,20 @@ private List<Kind> named = List.of();
     }
 
     /** Kills the agent, starts it again and waits until it has reregistered. */
-void restartAgent(Kind kind) { reregistered.add(kind);
-try { agents.get(kind).process().killHard(); agents.get(kind).process().startAgain(); } catch (IOException e) { throw new UncheckedIOException(e); } catch (InterruptedException e) { throw new AssertionError(e); }
-await("the agent has reregistered", () -> slave(kind).has("reregistered_time")); }
+    void restartAgent(Kind kind) {
+        reregistered.add(kind);
+        try {
+            agents.get(kind).process().killHard();
+            agents.get(kind).process().startAgain();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+        await("the agent has reregistered", () -> slave(kind).has("reregistered_time"));
+    }
 
-/** kill -9 of the master, which starts anew while the agent hears and says nothing. */
+    /** kill -9 of the master, which starts anew while the agent hears and says nothing. */
     void restartMaster(Kind silenced) {
         try {
             agents.get(silenced).process().signal("STOP");
@@ -204,7 +214,8 @@ await("the agent has reregistered", () -> slave(kind).has("reregistered_time"));
         return agentAwaited ? path + (path.contains("?") ? "&" : "?") + "partial=true" : path;
     }
 
-    void wakeAgent(Kind kind) { reregistered.add(kind);
+    void wakeAgent(Kind kind) {
+        reregistered.add(kind);
         agentAwaited = false;
         try {
             agents.get(kind).process().signal("CONT");

@@ -15,14 +15,17 @@ import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.StoredSpecs;
+import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class BatchScheduler extends TurnScheduler {
+final class BatchScheduler extends TurnScheduler implements StoredSpecs {
     private static final Logger LOG = System.getLogger(BatchScheduler.class.getName());
 
     private final BatchEngine engine;
@@ -62,11 +65,9 @@ final class BatchScheduler extends TurnScheduler {
     }
 
     @Override
-    protected Map<String, String> violations(Turn turn) {
-        return Admission.violations(
-                turn.caller(),
-                engine.state().jobs().stream()
-                        .map(each -> Map.entry(each.id(), each.definition().spec())));
+    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
+        return engine.state().jobs().stream()
+                .map(each -> Map.entry(each.id(), each.definition().spec()));
     }
 
     @Override

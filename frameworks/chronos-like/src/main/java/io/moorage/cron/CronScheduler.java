@@ -16,16 +16,18 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
-import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.StoredSpecs;
+import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class CronScheduler extends TurnScheduler {
+final class CronScheduler extends TurnScheduler implements StoredSpecs {
     private static final Logger LOG = System.getLogger(CronScheduler.class.getName());
 
     private final CronEngine engine;
@@ -73,17 +75,19 @@ final class CronScheduler extends TurnScheduler {
 
     @Override
     protected Map<String, String> violations(Turn turn) {
-        var found = new TreeMap<>(Admission.violations(
-                turn.caller(),
-                engine.state().jobs().stream()
-                        .map(each ->
-                                Map.entry(each.name().value(), each.definition().spec()))));
+        var found = new TreeMap<>(super.violations(turn));
         engine.state()
                 .jobs(turn.caller())
                 .forEach(job -> job.definition()
                         .webhookViolation(turn.caller())
                         .ifPresent(message -> found.putIfAbsent(job.name().value(), message)));
         return found;
+    }
+
+    @Override
+    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
+        return engine.state().jobs().stream()
+                .map(each -> Map.entry(each.name().value(), each.definition().spec()));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.moorage.engines;
 
+import io.moorage.workload.spec.StoredSpecs;
+import io.moorage.workload.spec.TaskSpec;
+import java.util.stream.Stream;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -16,7 +19,7 @@ import io.moorage.workload.spec.Admission;
 import java.util.Map;
 
 /** Connects the master's events and requests to the clusters. */
-final class EnginesScheduler extends TurnScheduler {
+final class EnginesScheduler extends TurnScheduler implements StoredSpecs {
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
 
     private final Clusters clusters;
@@ -44,12 +47,10 @@ final class EnginesScheduler extends TurnScheduler {
     }
 
     @Override
-    protected Map<String, String> violations(Turn turn) {
-        return Admission.violations(
-                turn.caller(),
+    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() { return 
                 clusters.all().values().stream()
                         .flatMap(cluster -> clusters.spec(cluster).components().values().stream()
-                                .map(component -> Map.entry(cluster.id(), cluster.taskSpec(component)))));
+                                .map(component -> Map.entry(cluster.id(), cluster.taskSpec(component))));
     }
 
     @Override

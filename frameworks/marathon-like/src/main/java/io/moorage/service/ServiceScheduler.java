@@ -19,14 +19,17 @@ import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.StoredSpecs;
+import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class ServiceScheduler extends TurnScheduler {
+final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     private static final Logger LOG = System.getLogger(ServiceScheduler.class.getName());
 
     private final ServiceEngine engine;
@@ -83,12 +86,10 @@ final class ServiceScheduler extends TurnScheduler {
     }
 
     @Override
-    protected Map<String, String> violations(Turn turn) {
-        return Admission.violations(
-                turn.caller(),
+    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() { return 
                 engine.state().apps().stream()
                         .flatMap(app -> app.definition().tasks().stream()
-                                .map(task -> Map.entry(app.id().value(), task.launchSpec()))));
+                                .map(task -> Map.entry(app.id().value(), task.launchSpec())));
     }
 
     @Override

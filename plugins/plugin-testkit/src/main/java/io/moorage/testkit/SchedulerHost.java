@@ -563,6 +563,7 @@ public final class SchedulerHost {
             case SchedulerCall.SetTimer timer -> clock.setTimer(timer.name(), timer.at());
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
+            case SchedulerCall.DeclareStored stored -> {}
             case SchedulerCall.Io wrapped -> perform(wrapped.call());
             case Put durable -> {}
             case SchedulerCall.Delete durable -> {}

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.link.Capabilities;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
@@ -48,7 +49,7 @@ final class FakeMaster implements AutoCloseable {
     /** From HELLO to REGISTERED. */
     ToMaster.Register admit() throws Exception {
         hear(ToMaster.Hello.class);
-        say(new ToAgent.Leading("0.1"));
+        say(new ToAgent.Leading("0.1", Capabilities.MASTER));
         var list = hear(ToMaster.Register.class);
         if (list.agentId().isEmpty()) {
             say(new ToAgent.Named(AGENT));

@@ -52,7 +52,9 @@ class MesosAgentApiTest {
 
     @BeforeAll
     static void runAndFinishTasks() throws Exception {
-        agent = new RunningAgent(directory); agent.end(agent.launchGroup(OVER, "g-a")); agent.launchGroup(FRAMEWORK, "op-g");
+        agent = new RunningAgent(directory);
+        agent.end(agent.launchGroup(OVER, "g-a"));
+        agent.launchGroup(FRAMEWORK, "op-g");
         agent.end(agent.launch(OVER, "t-finish", Map.of("a", "b")));
         var http =
                 new DiscoveryInfo.Port(80, Optional.of("http"), Optional.of("tcp"), Optional.empty(), new TreeMap<>());

@@ -100,15 +100,25 @@ final class RunningAgent implements AutoCloseable {
                 Optional.empty(),
                 new TreeMap<>(labels),
                 discovery);
-return launch(framework, task); }
+        return launch(framework, task);
+    }
 
-/** Launches a task group with one member, and returns when it runs. */
-ContainerConfig launchGroup(FrameworkId framework, String id) throws Exception {
-return launch(framework, TaskInfo.builder(new TaskId(id), FakeMaster.AGENT).name(id).resources(Resources.of(0.1, 32, 0)).command(CommandInfo.shell("sleep 1000", Map.of()))
-.executor(Optional.of(ExecutorInfo.builtIn(new ExecutorId(id + "-executor"), Resources.of(0.1, 32, 0)))).group(List.of(new TaskId(id))).build()); }
+    /** Launches a task group with one member, and returns when it runs. */
+    ContainerConfig launchGroup(FrameworkId framework, String id) throws Exception {
+        return launch(
+                framework,
+                TaskInfo.builder(new TaskId(id), FakeMaster.AGENT)
+                        .name(id)
+                        .resources(Resources.of(0.1, 32, 0))
+                        .command(CommandInfo.shell("sleep 1000", Map.of()))
+                        .executor(Optional.of(
+                                ExecutorInfo.builtIn(new ExecutorId(id + "-executor"), Resources.of(0.1, 32, 0))))
+                        .group(List.of(new TaskId(id)))
+                        .build());
+    }
 
-private ContainerConfig launch(FrameworkId framework, TaskInfo task) throws Exception {
-var terms = LaunchTerms.of(
+    private ContainerConfig launch(FrameworkId framework, TaskInfo task) throws Exception {
+        var terms = LaunchTerms.of(
                 new Role("trace"),
                 new FrameworkInfo(
                                 "bg",
@@ -119,7 +129,12 @@ var terms = LaunchTerms.of(
                                 "",
                                 "")
                         .ofPrincipal(Optional.of("bg-principal")));
-        master.say(new ToAgent.Launch(framework, version, List.of(task), terms, task.executor().map(ExecutorInfo::executorId).stream().toList()));
+        master.say(new ToAgent.Launch(
+                framework,
+                version,
+                List.of(task),
+                terms,
+                task.executor().map(ExecutorInfo::executorId).stream().toList()));
         acknowledge(TaskState.TASK_RUNNING);
         return containers.running.values().stream()
                 .filter(config -> config.task().taskId().equals(task.taskId()))

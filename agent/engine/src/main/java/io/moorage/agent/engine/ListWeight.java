@@ -31,7 +31,7 @@ final class ListWeight {
                 + bytes(task.secrets().keySet())
                 + bytes(task.secretFiles().keySet())
                 + task.secretReferences().stream()
-                        .mapToLong(secret -> bytes(secret.toString()))
+                        .mapToLong(secret -> bytes(secret.toString()) + secret.inlineBytes())
                         .sum()
                 + task.group().stream().mapToLong(id -> bytes(id.value())).sum()
                 + task.sharedDirectories().stream()

@@ -175,6 +175,25 @@ public sealed interface SchedulerCall {
     @TypeName("Respond")
     record Respond(RequestId requestId, Response response) implements SchedulerCall {}
 
+    /**
+     * Lists what the plugin's stored workloads use, once after each subscription. The first list under a launch policy is exempt from that policy; later lists can only remove exemptions.
+     *
+     * @param access the results of {@link io.moorage.api.tenancy.HostAccess#of}
+     */
+    @TypeName("DeclareStored")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record DeclareStored(List<String> access) implements SchedulerCall {
+        public static final int ACCESS_MAX = 10_000;
+
+        public DeclareStored {
+            access = List.copyOf(access);
+            if (access.size() > ACCESS_MAX) {
+                throw new IllegalArgumentException("Cannot declare %d settings of stored workloads (limit %d)."
+                        .formatted(access.size(), ACCESS_MAX));
+            }
+        }
+    }
+
     /** Wraps a call that the master performs outside the cluster state. */
     @TypeName("Io")
     @Compatible("Only sent by plugins that are built for this call.")

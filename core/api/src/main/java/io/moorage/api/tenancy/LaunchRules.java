@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -53,6 +54,10 @@ public record LaunchRules(
     /** The rules of a confined caller to whom the operator granted nothing. */
     public static final LaunchRules RESTRICTED = new LaunchRules(Optional.empty(), false, true, Map.of());
 
+    /** The entry of a role whose tasks are neither checked nor given a default user. */
+    public static final LaunchRules UNRESTRICTED =
+            new LaunchRules(Optional.empty(), true, true, Map.of("*", List.of("*")));
+
     private static final Pattern REMOTE_URI = Pattern.compile("(?i)(https?|ftp)://");
     /** Excludes escapes, queries and parent directories, so that the fetcher reads the path that was checked. */
     private static final Pattern PLAIN_FILE = Pattern.compile("(?:file://)?(?!.*/\\.\\.(?:/|$))(/[\\w./+=@,~-]*)");
@@ -68,6 +73,10 @@ public record LaunchRules(
 
     private List<String> values(String rule) {
         return lists.getOrDefault(rule, LISTS.getOrDefault(rule, List.of()));
+    }
+
+    String canonical() {
+        return "%s %s %s".formatted(defaultUser.orElse(""), privileged, new TreeMap<>(lists));
     }
 
     /** A rule and the setting that it forbids. */

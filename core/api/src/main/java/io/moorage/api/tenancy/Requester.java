@@ -52,7 +52,8 @@ public record Requester(Optional<String> principal, List<Role> roles, LaunchPoli
                 : lineage(role).filter(policy.roles()::containsKey).findFirst();
         return listed.map(policy.roles()::get)
                 .or(policy::fallback)
-                .or(() -> confined() ? Optional.of(LaunchRules.RESTRICTED) : Optional.empty());
+                .or(() -> confined() ? Optional.of(LaunchRules.RESTRICTED) : Optional.empty())
+                .filter(rules -> !rules.equals(LaunchRules.UNRESTRICTED));
     }
 
     /** Returns the user of the caller's tasks that name none, or empty for the user of the agent or image. */

@@ -176,6 +176,11 @@ public sealed interface DurableChange extends Change {
     @TypeName("PluginPlaced")
     record PluginPlaced(PluginId pluginId, boolean outOfProcess) implements DurableChange {}
 
+    /** Replaces a plugin's exemption from the launch policy. */
+    @TypeName("PluginExempted")
+    @Requires("plugin-settings")
+    record PluginExempted(PluginId pluginId, PolicyExemption exemption) implements DurableChange {}
+
     /** Replaces the stored settings of a plugin. */
     @TypeName("PluginConfigured")
     @Requires("plugin-settings")

@@ -27,6 +27,11 @@ import java.util.Set;
 final class AcceptHandler {
     private final TaskValidation validation = new TaskValidation();
     private final AlikeTasks alike = new AlikeTasks();
+    private final StoredWorkloads stored;
+
+    AcceptHandler(StoredWorkloads stored) {
+        this.stored = stored;
+    }
 
     Result.Outcome handle(View view, SchedulerCallHandler.Caller caller, Accept call, Instant now) {
         var frameworkId = caller.frameworkId();
@@ -49,7 +54,7 @@ final class AcceptHandler {
                 .withSharedOnce();
         var role = first.roleOf(frameworkId).orElseThrow();
         var use = new OfferUse(view, draft, frameworkId, role, agent.get(), offered, caller.faults(), now);
-        var authorization = new LaunchAuthorization(view, draft, caller, role, now);
+        var authorization = new LaunchAuthorization(view, draft, caller, role, stored.exempt(caller), now);
         use.apply(authorization.filter(call.operations()), validation, alike);
         Rescinds.holding(view, draft, agent.get(), use.destroyed(), offers);
         boolean used = !use.left().equals(offered);

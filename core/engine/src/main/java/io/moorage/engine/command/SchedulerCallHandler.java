@@ -36,7 +36,8 @@ import java.util.function.Function;
 
 /** Decides one call of a scheduler against what the calls before it made. */
 final class SchedulerCallHandler {
-    private final AcceptHandler accept = new AcceptHandler();
+    private final StoredWorkloads stored = new StoredWorkloads();
+    private final AcceptHandler accept = new AcceptHandler(stored);
     private final DeclineHandler decline = new DeclineHandler();
     private final KillHandler kill = new KillHandler();
     private final AcknowledgeHandler acknowledge = new AcknowledgeHandler();
@@ -93,6 +94,8 @@ final class SchedulerCallHandler {
                 ofPlugin(caller, id -> draft().effect(new Effect.CancelTimer(id, caller.incarnation(), c.name())));
             case SchedulerCall.Io c ->
                 ofPlugin(caller, id -> draft().effect(new Effect.PluginIo(id, caller.incarnation(), c.call())));
+            case SchedulerCall.DeclareStored c ->
+                ofPlugin(caller, id -> stored.declare(view, id, caller.incarnation(), c.access()));
             case Respond c ->
                 ofPlugin(caller, id -> draft().effect(new Effect.SendResponse(c.requestId(), c.response())));
         };

@@ -93,16 +93,10 @@ public final class Explainer {
             case OfFramework f ->
                 state.live()
                         .framework(f.frameworkId())
-                        .map(framework ->
-                                f
-                                        .role()
-                                        .map(List::of)
-                                        .orElseGet(() ->
-                                                List.copyOf(framework.info().roles()))
-                                        .stream()
-                                        .map(role -> new Claimant(f.frameworkId(), role))
-                                        .sorted(Comparator.comparing(Claimant::role, Role.BY_TREE))
-                                        .toList())
+                        .map(framework -> f.select(framework.info().roles()).stream()
+                                .map(role -> new Claimant(f.frameworkId(), role))
+                                .sorted(Comparator.comparing(Claimant::role, Role.BY_TREE))
+                                .toList())
                         .orElse(List.of());
             case OfRole r ->
                 state.live().frameworks().values().stream()
@@ -137,6 +131,11 @@ public final class Explainer {
     private static Optional<NobodyThere> nobody(Question.Subject subject, List<Claimant> all, PlanReview review) {
         if (!all.isEmpty()) {
             return Optional.empty();
+        }
+        if (subject instanceof OfFramework framework && !framework.within().isEmpty()) {
+            return Optional.of(new NobodyThere(
+                    "The framework is not subscribed to any role of your token, so it receives no offers for them.",
+                    List.of()));
         }
         if (!(subject instanceof OfRole asked)) {
             return Optional.of(new NobodyThere(

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,8 +16,24 @@ import java.util.Optional;
 public record Question(Subject subject, Optional<AgentId> agentId, Resources wanted) {
     /** Whose offers are asked about. */
     public sealed interface Subject {
-        /** @param role only in that one; else in each of its roles */
-        record OfFramework(FrameworkId frameworkId, Optional<Role> role) implements Subject {}
+        /**
+         * A framework in one role, or else in each of its roles.
+         *
+         * @param within limits "each" to these roles and their descendants; empty for no limit
+         */
+        record OfFramework(FrameworkId frameworkId, Optional<Role> role, List<Role> within) implements Subject {
+            public OfFramework(FrameworkId frameworkId, Optional<Role> role) {
+                this(frameworkId, role, List.of());
+            }
+
+            List<Role> select(List<Role> subscribed) {
+                return role.map(List::of)
+                        .orElseGet(() -> subscribed.stream()
+                                .filter(one ->
+                                        within.isEmpty() || within.stream().anyMatch(one::within))
+                                .toList());
+            }
+        }
 
         /** Everybody in that role, not below it. */
         record OfRole(Role role) implements Subject {}

@@ -107,6 +107,9 @@ public final class DecidedAppliers {
             case PluginPlaced placed ->
                 decided.with(
                         placed.pluginId(), decided.plugin(placed.pluginId()).placed(placed.outOfProcess()));
+            case DurableChange.PluginExempted exempted ->
+                decided.with(
+                        exempted.pluginId(), decided.plugin(exempted.pluginId()).exempted(exempted.exemption()));
             case PluginConfigured configured ->
                 decided.with(
                         configured.pluginId(),

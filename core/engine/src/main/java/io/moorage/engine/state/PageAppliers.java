@@ -45,7 +45,12 @@ public final class PageAppliers {
             add(
                     pages,
                     new StatePage.Plugin(
-                            id, plugin.frameworkId(), plugin.wanted(), plugin.outOfProcess(), plugin.settings()));
+                            id,
+                            plugin.frameworkId(),
+                            plugin.wanted(),
+                            plugin.outOfProcess(),
+                            plugin.settings(),
+                            plugin.exemption()));
             int number = 0;
             for (var entries : plugin.entries().pages()) {
                 if (!entries.isEmpty()) {
@@ -324,7 +329,8 @@ public final class PageAppliers {
     /** Its entries come with pages of their own, before or after. */
     private static ClusterState withPlugin(ClusterState state, StatePage.Plugin page) {
         var entries = state.decided().plugin(page.id()).entries();
-        var plugin = new PluginState(page.frameworkId(), entries, page.wanted(), page.outOfProcess(), page.settings());
+        var plugin = new PluginState(
+                page.frameworkId(), entries, page.wanted(), page.outOfProcess(), page.settings(), page.exemption());
         return new ClusterState(state.decided().with(page.id(), plugin), state.live());
     }
 

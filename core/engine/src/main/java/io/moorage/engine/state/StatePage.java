@@ -16,6 +16,7 @@ import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
+import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
@@ -124,9 +125,11 @@ public sealed interface StatePage {
             Optional<FrameworkId> frameworkId,
             Optional<WantedPlugin> wanted,
             boolean outOfProcess,
-            Map<String, String> settings)
+            Map<String, String> settings,
+            Optional<PolicyExemption> exemption)
             implements StatePage {
         public Plugin {
+            exemption = exemption == null ? Optional.empty() : exemption;
             settings = settings == null ? Map.of() : Collections.unmodifiableSortedMap(new TreeMap<>(settings));
         }
 

@@ -163,6 +163,7 @@ final class Deadlines {
             case PluginUnwanted c -> {}
             case PluginForgotten c -> {}
             case PluginPlaced c -> {}
+            case DurableChange.PluginExempted c -> {}
             case PluginConfigured c -> {}
             case RoleQuotaSet c -> {}
             case RoleWeightSet c -> {}

@@ -145,6 +145,8 @@ public final class DecidedImage implements CommittedImage {
             if (!plugin.settings().isEmpty()) {
                 changes.add(new DurableChange.PluginConfigured(pluginId, plugin.settings()));
             }
+            plugin.exemption()
+                    .ifPresent(exemption -> changes.add(new DurableChange.PluginExempted(pluginId, exemption)));
             if (plugin.outOfProcess()) {
                 changes.add(new DurableChange.PluginPlaced(pluginId, true));
             }

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.Allocator;
@@ -45,7 +46,7 @@ public final class Scene {
     public static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
     private final Allocators allocators;
-    private final EngineConfig config;
+    private EngineConfig config;
     private final FakeRegistry registry = new FakeRegistry();
     private final Map<Long, FakeAgent> links = new HashMap<>();
     private final Map<String, FakeFramework> frameworks = new LinkedHashMap<>();
@@ -134,6 +135,12 @@ public final class Scene {
         cluster = id;
         registry.image().clear();
         commands.forEach(command -> registry.image().apply(1, new Epoch(id, 1), command));
+        return takeOver();
+    }
+
+    /** Fails over to a leader that enforces this policy. */
+    public Scene enforcing(LaunchPolicy policy) {
+        config = config.enforcing(policy);
         return takeOver();
     }
 

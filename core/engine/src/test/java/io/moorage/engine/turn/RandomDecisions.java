@@ -60,6 +60,7 @@ import io.moorage.engine.change.DurableChange.RoleWeightSet;
 import io.moorage.engine.change.DurableChange.TokenIssued;
 import io.moorage.engine.change.DurableChange.TokenRevoked;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.Preemption;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
@@ -120,7 +121,12 @@ final class RandomDecisions {
                                 : Resources.of(1, random.nextInt(99), 0)
                                         .reserve(Reservation.dynamic(new Role("web"), Optional.empty())));
             case 14 ->
-                chance() ? new PluginPlaced(plugin(), chance()) : new PluginConfigured(plugin(), Map.of("key", key()));
+                chance()
+                        ? new PluginPlaced(plugin(), chance())
+                        : chance()
+                                ? new PluginConfigured(plugin(), Map.of("key", key()))
+                                : new DurableChange.PluginExempted(
+                                        plugin(), new PolicyExemption(key(), List.of(key())));
             case 16 -> new RoleQuotaSet(role(), chance() ? Quota.NONE : quota());
             case 17 -> new RoleWeightSet(role(), 1 + random.nextInt(3));
             case 27 ->

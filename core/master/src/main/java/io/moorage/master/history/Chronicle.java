@@ -236,7 +236,8 @@ public final class Chronicle {
                 now));
         reported.forEach((key, task) -> {
             var earlier = Optional.ofNullable(tasks.get(key))
-                    .map(TaskStory::statuses).or(() -> past(key.frameworkId()).find(key).map(TaskStory::statusesWhileReachable))
+                    .map(TaskStory::statuses)
+                    .or(() -> past(key.frameworkId()).find(key).map(TaskStory::statusesWhileReachable))
                     .orElse(List.of());
             var story = new TaskStory(key, task.info(), task.role(), task.agentId(), task.state(), earlier);
             var replaced = tasks.put(key, story);

@@ -97,6 +97,10 @@ public record TaskStory(
                 .findFirst();
     }
 
-/** Returns the statuses without the one that the master added when it lost the agent. */
-List<TaskStatus> statusesWhileReachable() { return statuses.stream().filter(status -> status.state() != TaskState.TASK_UNREACHABLE && status.state() != TaskState.TASK_LOST).toList(); }
+    /** Returns the statuses without the one that the master added when it lost the agent. */
+    List<TaskStatus> statusesWhileReachable() {
+        return statuses.stream()
+                .filter(status -> status.state() != TaskState.TASK_UNREACHABLE && status.state() != TaskState.TASK_LOST)
+                .toList();
+    }
 }

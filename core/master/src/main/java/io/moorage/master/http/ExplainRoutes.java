@@ -10,6 +10,7 @@ import io.moorage.engine.explain.Question;
 import io.moorage.engine.explain.Question.Subject;
 import io.moorage.engine.explain.Question.Subject.OfFramework;
 import io.moorage.engine.explain.Question.Subject.OfRole;
+import io.moorage.master.identity.Caller;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -39,7 +40,12 @@ final class ExplainRoutes {
 
     private void framework(RoutingContext context) {
         var role = parameter(context, "role").map(Role::new);
-        ask(context, new OfFramework(new FrameworkId(context.pathParam("id")), role));
+        ask(
+                context,
+                new OfFramework(
+                        new FrameworkId(context.pathParam("id")),
+                        role,
+                        Caller.of(context).roles()));
     }
 
     private void ask(RoutingContext context, Subject subject) {

@@ -207,9 +207,15 @@ public final class NativeRoutes {
     }
 
     private void metrics(RoutingContext context) {
+        var caller = Caller.of(context);
         vertx.executeBlocking(
-                        () -> MetricsText.render(
-                                parts.loop(), parts.plugins(), parts.events(), parts.grid(), parts.responses()),
+                        () -> caller.roles().isEmpty()
+                                ? MetricsText.render(
+                                        parts.loop(), parts.plugins(), parts.events(), parts.grid(), parts.responses())
+                                : PluginMetricsText.renderForTenant(
+                                        parts.plugins().listings(),
+                                        parts.visible().authority(),
+                                        caller),
                         false)
                 .onSuccess(text -> context.response()
                         .putHeader("content-type", "text/plain; version=0.0.4; charset=utf-8")

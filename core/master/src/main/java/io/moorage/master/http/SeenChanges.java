@@ -49,6 +49,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.PluginUnwanted c -> false;
             case DurableChange.PluginForgotten c -> false;
             case DurableChange.PluginPlaced c -> false;
+            case DurableChange.PluginExempted c -> false;
             case DurableChange.PluginConfigured c -> false;
             case DurableChange.RoleQuotaSet c -> sight.quota(c.role());
             case DurableChange.RoleWeightSet c -> sight.role(c.role());

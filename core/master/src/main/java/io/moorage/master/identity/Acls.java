@@ -87,6 +87,11 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
         return permissive;
     }
 
+    /** Returns whether a rule allows the action; {@code permissive} does not count. */
+    boolean grants(Action action, Optional<String> principal, Role role) {
+        return new Acls(false, rules, roles, root).allow(action, principal, Optional.of(role.value()));
+    }
+
     /** To everybody, whatever the rules say. */
     private boolean isForbidden(Action action, Optional<String> object) {
         return switch (action) {

@@ -16,7 +16,6 @@ import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.wire.scheduler.OperationAccess;
 import io.moorage.wire.scheduler.Permissions;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -141,7 +140,9 @@ public final class Authority {
 
     /** Whether lists let them read one of the few endpoints that lists speak of by their path. */
     public boolean reads(Caller caller, String path) {
-        return allows(caller, Action.GET_ENDPOINT, Optional.of(path));
+        return path.equals("/metrics")
+                ? readsOwn(caller, path)
+                : allows(caller, Action.GET_ENDPOINT, Optional.of(path));
     }
 
     /** The same of one that shows everybody only what is theirs. */
@@ -246,11 +247,17 @@ public final class Authority {
                         .map(info -> allowsOf(caller, Action.TEARDOWN_FRAMEWORK, info, info.principal()))
                         .orElse(true); // what is not there is refused as such
             case Command.SetQuotas c ->
-                all(caller, Action.UPDATE_QUOTA, c.quotas().keySet());
+                c.quotas().entrySet().stream()
+                        .allMatch(quota -> changesShare(
+                                caller,
+                                Action.UPDATE_QUOTA,
+                                quota.getKey(),
+                                quota.getValue().guarantees().isEmpty()));
             case Command.SetWeights c ->
-                all(caller, Action.UPDATE_WEIGHT, c.weights().keySet());
+                c.weights().keySet().stream().allMatch(role -> changesShare(caller, Action.UPDATE_WEIGHT, role, true));
             case Command.SetPriorities c ->
-                all(caller, Action.UPDATE_WEIGHT, c.priorities().keySet());
+                c.priorities().keySet().stream()
+                        .allMatch(role -> changesShare(caller, Action.UPDATE_WEIGHT, role, false));
             case Command.Explain c -> sees(caller, c.question().subject());
             // Agents have no name that lists could speak of: Mesos' rules are for any or none.
             case Command.DeactivateAgent c -> allows(caller, Action.DEACTIVATE_AGENT, Optional.empty());
@@ -320,8 +327,16 @@ public final class Authority {
                 "%s is not a client command.".formatted(command.getClass().getSimpleName()));
     }
 
-    private boolean all(Caller caller, Action action, Collection<Role> roles) {
-        return roles.stream().allMatch(role -> allows(caller, action, role));
+    /**
+     * A tenant may divide its share among child roles. Anything else needs an explicit ACL rule.
+     *
+     * @param withinParent whether the change can take nothing from roles outside the role's parent
+     */
+    private boolean changesShare(Caller caller, Action action, Role role, boolean withinParent) {
+        return allows(caller, action, role)
+                && (!caller.confined()
+                        || (withinParent && !caller.roles().contains(role))
+                        || acls.grants(action, caller.principal(), role));
     }
 
     private boolean sees(Caller caller, Subject subject) {
@@ -330,7 +345,7 @@ public final class Authority {
             case Subject.OfFramework of ->
                 framework(of.frameworkId()).map(sight::framework).orElse(true)
                         || (shares(sight, of.frameworkId())
-                                && of.role().filter(sight::owns).isPresent());
+                                && of.role().map(sight::owns).orElse(of.within().equals(caller.roles())));
             // It tells of everybody in the role.
             case Subject.OfRole of -> sight == Sight.ALL;
         };

@@ -45,9 +45,15 @@ public final class LaunchPolicyReader {
 
     private LaunchRules rules(JsonNode parent, String name) {
         var entry = field(parent, name, JsonNode::isObject, "an object");
+        if (flag(entry, "unrestricted", false)) {
+            requireKnown(entry, Stream.of("unrestricted"));
+            return LaunchRules.UNRESTRICTED;
+        }
         requireKnown(
                 entry,
-                Stream.concat(Stream.of("default_user", "privileged", "exec"), LaunchRules.LISTS.keySet().stream()));
+                Stream.concat(
+                        Stream.of("default_user", "privileged", "exec", "unrestricted"),
+                        LaunchRules.LISTS.keySet().stream()));
         var user = field(
                 entry,
                 "default_user",

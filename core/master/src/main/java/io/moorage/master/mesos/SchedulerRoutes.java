@@ -14,6 +14,8 @@ import io.moorage.master.http.PendingTickets;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.secrets.InlineSecrets;
+import io.moorage.master.secrets.Secrets;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.MessageSchema;
@@ -52,6 +54,7 @@ public final class SchedulerRoutes {
     private final Authority authority;
     private final AuditLog audit;
     private final Chronicle chronicle;
+    private final Secrets secrets;
     private final WireCodec codec = new WireCodec(WireLimits.DEFAULT);
 
     public SchedulerRoutes(
@@ -61,7 +64,8 @@ public final class SchedulerRoutes {
             FrameworkStreams streams,
             Authority authority,
             AuditLog audit,
-            Chronicle chronicle) {
+            Chronicle chronicle,
+            Secrets secrets) {
         this.vertx = vertx;
         this.loop = loop;
         this.tickets = tickets;
@@ -69,6 +73,7 @@ public final class SchedulerRoutes {
         this.authority = authority;
         this.audit = audit;
         this.chronicle = chronicle;
+        this.secrets = secrets;
     }
 
     /** As all of Mesos' routes, with a prefix and without. */
@@ -243,11 +248,11 @@ public final class SchedulerRoutes {
         }
     }
 
-    private static Command command(RoutingContext context, Verdict.Submit submit, Optional<Ticket> ticket) {
+    private Command command(RoutingContext context, Verdict.Submit submit, Optional<Ticket> ticket) {
         return new Command.FrameworkBatch(
                 submit.frameworkId(),
                 submit.incarnation(),
-                submit.batch(),
+                new InlineSecrets(secrets, submit.frameworkId()).encrypt(submit.batch()),
                 submit.faults(),
                 ticket,
                 Caller.of(context).roles());

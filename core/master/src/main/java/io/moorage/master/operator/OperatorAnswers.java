@@ -124,7 +124,9 @@ final class OperatorAnswers {
     private static Message awaited(AdmittedAgent agent) {
         return builder("AgentInfo")
                 .set("hostname", agent.hostname())
-                .set("resources", ResourceMessages.write(agent.resources(), new ResourceMessages.Form(Optional.empty(), true)))
+                .set(
+                        "resources",
+                        ResourceMessages.write(agent.resources(), new ResourceMessages.Form(Optional.empty(), true)))
                 .set("id", id("AgentID", agent.id()))
                 .build();
     }

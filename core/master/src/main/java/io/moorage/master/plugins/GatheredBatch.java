@@ -83,6 +83,8 @@ final class GatheredBatch {
                 case SchedulerCall.SetTimer setTimer -> 0;
                 case SchedulerCall.CancelTimer cancelTimer -> 0;
                 case SchedulerCall.Io io -> 0;
+                case SchedulerCall.DeclareStored stored ->
+                    3L * stored.access().toString().length() + CALL_BYTES;
                 case SchedulerCall.Respond respond -> 0;
             };
         }

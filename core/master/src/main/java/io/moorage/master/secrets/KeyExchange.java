@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ public final class KeyExchange {
     private final Keyring keys;
     private final Supplier<Decided> decided;
     private final HttpClient client;
+    private volatile boolean currentUsed;
 
     public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Supplier<Decided> decided) {
         this.vertx = vertx;
@@ -66,10 +68,16 @@ public final class KeyExchange {
                                 })));
     }
 
+    /** Adds the current key to those that {@link #shareUsed} sends, although no stored secret may have it. */
+    void markCurrentUsed() {
+        currentUsed = true;
+    }
+
     /** Sends the keys of stored secrets. Never fails: an unreachable master gets them from a later call. */
     public Future<?> shareUsed() {
-        return share(decided.get().secrets().values().stream()
-                .map(StoredSecret::keyId)
+        return share(Stream.concat(
+                        decided.get().secrets().values().stream().map(StoredSecret::keyId),
+                        currentUsed ? Stream.of(keys.currentId()) : Stream.<String>empty())
                 .collect(Collectors.toSet()));
     }
 

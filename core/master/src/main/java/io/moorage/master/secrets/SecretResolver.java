@@ -4,11 +4,9 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
-import io.moorage.api.TaskState;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.state.ClusterState;
-import io.moorage.engine.state.LiveAgent;
-import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.command.SecretAccess;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.vertx.core.json.DecodeException;
@@ -19,11 +17,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Gives an agent the secrets of a task that is starting on it. Values never pass through the engine. Thread-safe. */
 public final class SecretResolver {
@@ -43,7 +39,7 @@ public final class SecretResolver {
 
     /** Returns all values or none. Blocks. */
     public ToAgent.SecretValues resolve(AgentId agentId, ToMaster.ResolveSecrets request) {
-        var task = requester(agentId, request).orElse(null);
+        var task = new SecretAccess(state.get(), agentId).requester(request).orElse(null);
         if (task == null) {
             return new ToAgent.SecretValues(
                     request.requestId(),
@@ -55,7 +51,13 @@ public final class SecretResolver {
         for (var reference : request.references()) {
             var id = new SecretId(task.role(), reference.name());
             try {
-                var value = read(id);
+                var value = reference.inline().isEmpty()
+                        ? read(id)
+                        : cipher.decryptInline(
+                                        task.key().frameworkId(),
+                                        reference.inline().get())
+                                .orElseThrow(() -> new IOException(
+                                        "this master lacks its key. Kill the task and launch it again"));
                 values.add(
                         reference.key().isPresent()
                                 ? entry(value, reference.key().get())
@@ -87,41 +89,9 @@ public final class SecretResolver {
 
     /** Deletes the records of tasks that are no longer starting. */
     public void prune() {
-        waits.values().removeIf(all -> {
-            var task = tasks(all.getFirst().agentId()).get(all.getFirst().task());
-            return task == null || !starting(task);
-        });
-    }
-
-    private Optional<LiveTask> requester(AgentId agentId, ToMaster.ResolveSecrets request) {
-        var tasks = tasks(agentId);
-        var key = request.task();
-        var candidates = request.executor()
-                ? tasks.values().stream()
-                        .filter(task -> task.key().frameworkId().equals(key.frameworkId())
-                                && task.info()
-                                        .executor()
-                                        .filter(info -> info.executorId()
-                                                .value()
-                                                .equals(key.taskId().value()))
-                                        .isPresent())
-                : Stream.ofNullable(tasks.get(key));
-        return candidates
-                .filter(task -> starting(task) && task.info().secretReferences().equals(request.references()))
-                .findFirst();
-    }
-
-    private Map<TaskKey, LiveTask> tasks(AgentId agentId) {
-        var current = state.get();
-        return current.decided()
-                .agent(agentId)
-                .flatMap(current.live()::agent)
-                .<Map<TaskKey, LiveTask>>map(LiveAgent::tasks)
-                .orElse(Map.of());
-    }
-
-    private static boolean starting(LiveTask task) {
-        return task.latest() == TaskState.TASK_STAGING || task.latest() == TaskState.TASK_STARTING;
+        waits.values()
+                .removeIf(all -> !new SecretAccess(state.get(), all.getFirst().agentId())
+                        .isStarting(all.getFirst().task()));
     }
 
     private Blob read(SecretId id) throws IOException {

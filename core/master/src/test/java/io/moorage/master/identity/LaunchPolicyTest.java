@@ -15,6 +15,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value;
+import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
@@ -150,5 +151,23 @@ class LaunchPolicyTest {
                         .hasMessageContaining("must be a list");
             }
         }
+    }
+
+    @Test
+    void shouldLeaveTheTasksOfAnUnrestrictedRoleAsTheFirstReleaseDid() {
+        var caller = tenant("'unrestricted':true");
+        for (var task : List.of(
+                PLAIN, running(TRUE.as(Optional.of("root"))), mounting("/srv", false), docker("label", "a", true))) {
+            assertThat(caller.withDefaultUser(RED, task)).isEqualTo(task);
+            assertThat(caller.violation(RED, task)).isEmpty();
+            assertThat(caller.violation(new Role("blue"), task)).isPresent();
+        }
+        assertThatThrownBy(() -> tenant("'unrestricted':true,'exec':false")).hasMessageContaining("exec");
+    }
+
+    @Test
+    void shouldKeepTheDigestsThatTheRegistryStores() {
+        assertThat(HostAccess.of(RED, mounting("/srv", false)))
+                .containsExactly("3912cd23-bb52-3534-8198-43db209cc6be", "a9fa29dd-d54f-3bca-9731-43f7fda23082");
     }
 }

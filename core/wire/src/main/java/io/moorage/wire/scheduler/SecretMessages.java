@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads Mesos' secret references. A task with a custom executor carries those of the executor. */
+/** Reads Mesos' secrets. A task with a custom executor carries those of the executor. */
 final class SecretMessages {
     private SecretMessages() {}
 
@@ -63,11 +63,17 @@ final class SecretMessages {
         return config.isEmpty() ? Optional.empty() : Optional.of(reference(config));
     }
 
-    /** An inline value would be journalled and replicated with its task. */
-    private static SecretReference reference(Optional<Message> secret) {
-        var reference = secret.flatMap(given -> given.message("reference"))
-                .orElseThrow(() -> TaskMessages.unserved(
-                        "inline secrets", "Store the value with 'moor secret set' and use type REFERENCE."));
+    private static SecretReference reference(Optional<Message> given) {
+        var secret = given.filter(one -> one.has("reference") != one.has("value"))
+                .filter(one -> !one.text("type").equals(Optional.of(one.has("value") ? "REFERENCE" : "VALUE")))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "A secret must have either 'reference' or 'value', according to its type."));
+        if (secret.has("value")) {
+            return SecretReference.ofInline(secret.message("value")
+                    .flatMap(value -> value.bytes("data"))
+                    .orElseThrow());
+        }
+        var reference = secret.message("reference").orElseThrow();
         return new SecretReference(
                 reference.text("name").orElseThrow(), reference.text("key").filter(key -> !key.isEmpty()));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.CheckInfo;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
@@ -11,6 +12,7 @@ import io.moorage.api.HealthCheck;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretReference;
+import io.moorage.api.SecretRules;
 import io.moorage.api.SharedDirectory;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -23,6 +25,7 @@ import io.moorage.wire.WireException;
 import io.moorage.wire.WireLimits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,7 +61,7 @@ class TaskMessagesTest {
     }
 
     @Test
-    void shouldReadSecretFilesAndPullCredentialsButNoInlineValue() throws Exception {
+    void shouldReadSecretFilesPullCredentialsAndInlineValues() throws Exception {
         var part = "'container':{'type':'DOCKER','docker':{'image':'i'},"
                 + "'mesos':{'image':{'type':'DOCKER','docker':{'name':'i','config':{'reference':{'name':'login'}}}}},"
                 + "'volumes':[{'mode':'RO','container_path':'f','source':{'type':'SECRET','secret':%s}}]}";
@@ -66,8 +69,19 @@ class TaskMessagesTest {
         assertThat(task.secretFiles()).containsEntry("f", new SecretReference("db", Optional.of("pw")));
         assertThat(task.pullSecret().map(SecretReference::name)).contains("login");
         assertThat(task.container().orElseThrow().volumes()).isEmpty();
-        assertThatThrownBy(() -> read(part.formatted("{'value':{'data':'eA=='}}")))
-                .hasMessageContaining("inline secrets");
+        assertThat(read(part.formatted("{'type':'VALUE','value':{'data':'eA=='}}"))
+                        .secretFiles())
+                .containsEntry("f", SecretReference.ofInline(Blob.utf8("x")));
+        for (var invalid : List.of(
+                "{}",
+                "{'type':'VALUE','reference':{'name':'db'}}",
+                "{'value':{'data':''},'reference':{'name':'db'}}")) {
+            assertThatThrownBy(() -> read(part.formatted(invalid)))
+                    .hasMessageContaining("either 'reference' or 'value'");
+        }
+        assertThat(SecretRules.problem(read(part.formatted("{'value':{'data':'" + "AAAA".repeat(90_000) + "'}}")))
+                        .orElseThrow())
+                .contains("inline secrets exceed");
     }
 
     @Test

@@ -4,6 +4,9 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.tenancy.HostAccess;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
 import java.util.Map;
@@ -47,10 +50,22 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
 
     /** Returns the first rule that the specification's tasks violate as they are. */
     public static Optional<String> violation(Requester caller, TaskSpec spec) {
-        var task = new TaskBuilder(spec, Map.of())
+        return caller.violation(spec.claim().role(), sampleTask(spec));
+    }
+
+    /** Returns the call that keeps stored specifications running under a newer launch policy. */
+    public static SchedulerCall declareStored(Stream<TaskSpec> stored) {
+        return new SchedulerCall.DeclareStored(
+                stored.flatMap(spec -> HostAccess.of(spec.claim().role(), sampleTask(spec)))
+                        .distinct()
+                        .limit(SchedulerCall.DeclareStored.ACCESS_MAX)
+                        .toList());
+    }
+
+    private static TaskInfo sampleTask(TaskSpec spec) {
+        return new TaskBuilder(spec, Map.of())
                 .command(TaskCommand.ofShell("true"))
                 .build(new TaskId("admission"), "", new AgentId("any"));
-        return caller.violation(spec.claim().role(), task);
     }
 
     /** Returns the violations among the caller's workloads, by workload ID. */

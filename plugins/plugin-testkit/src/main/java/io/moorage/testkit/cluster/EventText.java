@@ -121,6 +121,7 @@ final class EventText {
             case SchedulerCall.MessageExecutor message ->
                 "MessageExecutor " + message.executorId().value();
             case SchedulerCall.CancelTimer timer -> "CancelTimer " + timer.name();
+            case SchedulerCall.DeclareStored stored -> "DeclareStored";
             case SchedulerCall.Io io -> io.call().getClass().getSimpleName();
             case SchedulerCall.Respond respond ->
                 "Respond with " + respond.response().status();

@@ -158,7 +158,10 @@ final class ClassicPages {
                     .text("container", executor.containerId())
                     .text("directory", executor.directory())
                     .resources("resources", executor.resources());
-            role(out, executor.terms()); if (executor.info().isPresent()) { out.text("type", executor.info().get().type().name()); }
+            role(out, executor.terms());
+            if (executor.info().isPresent()) {
+                out.text("type", executor.info().get().type().name());
+            }
             out.labels(executor.labels())
                     .list("tasks", executor.tasks(), one -> task(out, one))
                     .list("queued_tasks", List.of(), nothing -> {})

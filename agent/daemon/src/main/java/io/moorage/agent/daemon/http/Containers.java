@@ -56,7 +56,10 @@ final class Containers {
                 .set(
                         "container_id",
                         builder("ContainerID")
-                                .set("value", executor.containerId()).set("parent", executor.parentId().map(parent -> StatusMessages.id("ContainerID", parent)))
+                                .set("value", executor.containerId())
+                                .set(
+                                        "parent",
+                                        executor.parentId().map(parent -> StatusMessages.id("ContainerID", parent)))
                                 .build())
                 .set("executor_pid", executor.pid())
                 .build();

@@ -1,8 +1,8 @@
 package io.moorage.agent.daemon.http;
 
-import io.moorage.api.ContainerId;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.HeldExecutor;
+import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -87,9 +87,15 @@ record ExecutorView(
     }
 
     /** Returns the ID of the executor's container if this entry is a member of a task group. */
-Optional<ContainerId> parentId() { return tasks.stream().findFirst().flatMap(ExecutorView::parent).map(ContainerConfig.Parent::containerId).filter(parent -> !parent.value().equals(containerId)); }
+    Optional<ContainerId> parentId() {
+        return tasks.stream()
+                .findFirst()
+                .flatMap(ExecutorView::parent)
+                .map(ContainerConfig.Parent::containerId)
+                .filter(parent -> !parent.value().equals(containerId));
+    }
 
-private static Optional<ContainerConfig.Parent> parent(TaskView task) {
+    private static Optional<ContainerConfig.Parent> parent(TaskView task) {
         return task.held().container().flatMap(ContainerConfig::parent);
     }
 
