@@ -1,8 +1,5 @@
 package io.moorage.engines;
 
-import io.moorage.workload.spec.StoredSpecs;
-import io.moorage.workload.spec.TaskSpec;
-import java.util.stream.Stream;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -15,8 +12,10 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.StoredSpecs;
+import io.moorage.workload.spec.TaskSpec;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Connects the master's events and requests to the clusters. */
 final class EnginesScheduler extends TurnScheduler implements StoredSpecs {
@@ -47,10 +46,10 @@ final class EnginesScheduler extends TurnScheduler implements StoredSpecs {
     }
 
     @Override
-    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() { return 
-                clusters.all().values().stream()
-                        .flatMap(cluster -> clusters.spec(cluster).components().values().stream()
-                                .map(component -> Map.entry(cluster.id(), cluster.taskSpec(component))));
+    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
+        return clusters.all().values().stream()
+                .flatMap(cluster -> clusters.spec(cluster).components().values().stream()
+                        .map(component -> Map.entry(cluster.id(), cluster.taskSpec(component))));
     }
 
     @Override

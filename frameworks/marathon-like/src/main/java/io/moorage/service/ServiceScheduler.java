@@ -18,7 +18,6 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
@@ -86,10 +85,10 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     }
 
     @Override
-    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() { return 
-                engine.state().apps().stream()
-                        .flatMap(app -> app.definition().tasks().stream()
-                                .map(task -> Map.entry(app.id().value(), task.launchSpec())));
+    public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
+        return engine.state().apps().stream()
+                .flatMap(app -> app.definition().tasks().stream()
+                        .map(task -> Map.entry(app.id().value(), task.launchSpec())));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.link.Capabilities;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;

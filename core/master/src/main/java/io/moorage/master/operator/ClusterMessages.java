@@ -6,6 +6,7 @@ import static io.moorage.wire.StatusMessages.id;
 import static io.moorage.wire.StatusMessages.time;
 
 import io.moorage.api.Offer;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskStatus;
 import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.TaskDescription;
@@ -14,6 +15,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.history.TaskStory;
+import io.moorage.wire.KnownAgent;
 import io.moorage.wire.Message;
 import io.moorage.wire.OfferMessages;
 import io.moorage.wire.ResourceMessages;
@@ -130,9 +132,22 @@ final class ClusterMessages {
                                 task.info().resources(), new ResourceMessages.Form(Optional.of(task.role()), true)))
                 .set(
                         "statuses",
-                        task.statuses().stream().map(StatusMessages::write).toList())
+                        task.statuses().stream()
+                                .map(ClusterMessages::pastStatus)
+                                .toList())
                 .set("status_update_state", newest.map(status -> status.state().name()))
                 .set("status_update_uuid", newest.flatMap(TaskStatus::uuid).map(StatusMessages::uuid));
         return TaskDescription.describe(message, task.info()).build();
+    }
+
+    /** The master creates the status of an unreachable task at the moment when it removes the agent. */
+    private static Message pastStatus(TaskStatus status) {
+        return StatusMessages.write(
+                status,
+                new KnownAgent(
+                        0,
+                        status.reason()
+                                .filter(StatusReason.AGENT_REMOVED::equals)
+                                .map(removed -> status.timestamp())));
     }
 }

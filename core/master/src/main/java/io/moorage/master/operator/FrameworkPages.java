@@ -1,5 +1,6 @@
 package io.moorage.master.operator;
 
+import io.moorage.api.CommandInfo;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.Role;
 import io.moorage.endpoints.ClassicJson;
@@ -103,10 +104,19 @@ final class FrameworkPages {
         out.object(() -> out.text("executor_id", executor.info().executorId().value())
                 .text("name", executor.info().name())
                 .text("framework_id", executor.frameworkId().value())
+                .object("command", () -> command(executor.info().command()))
                 .resources("resources", executor.info().resources())
                 .text("role", executor.role().value())
                 .text("type", executor.info().type().name())
                 .text("slave_id", placed.agentId().value())
                 .labels(executor.info().labels()));
+    }
+
+    /** Omits the environment and the URIs, which may contain credentials. */
+    private void command(CommandInfo command) throws IOException {
+        if (!command.value().isEmpty()) {
+            out.flag("shell", command.shell()).text("value", command.value());
+        }
+        out.texts("argv", command.arguments()).texts("uris", List.of());
     }
 }
