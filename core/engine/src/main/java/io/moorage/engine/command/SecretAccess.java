@@ -1,12 +1,11 @@
 package io.moorage.engine.command;
 
-import io.moorage.engine.state.ClusterState;
-import io.moorage.engine.state.LiveAgent;
-import io.moorage.engine.state.LiveTask;
-
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ToMaster;
 import java.util.Map;
 import java.util.Optional;
