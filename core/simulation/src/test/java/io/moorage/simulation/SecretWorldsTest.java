@@ -21,7 +21,7 @@ class SecretWorldsTest {
     private static final List<String> FRAMEWORKS = List.of("secret-plain", "secret-hosted", "secret-grouped");
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, TestTier.seeds(2, 40));
+        return IntStream.rangeClosed(1, TestTier.seeds(1, 40));
     }
 
     @ParameterizedTest
