@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A definition with 'kind' goes to the plugin that serves that kind.",
-            "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks' or 'array' a batch job, "
-                    + "otherwise a service.",
+            "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
+                    + "or 'steps' a batch job, otherwise a service.",
             "An existing service is updated; fields omitted from the file keep their values unless --replace is set."
         })
 final class RunVerb extends AskingVerb {
