@@ -2,13 +2,27 @@ package io.moorage.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
+import io.moorage.api.ClusterId;
+import io.moorage.api.Epoch;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.RequestId;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.Start;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.testkit.SchedulerHost;
+import io.moorage.testkit.io.FakeIo;
 import io.moorage.testkit.io.FakeStream;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
@@ -16,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class EventsTest {
@@ -77,6 +92,29 @@ class EventsTest {
                         "group_change_success",
                         "group_change_failed")
                 .containsSubsequence("deployment_step_failure", "deployment_failed");
+    }
+
+    @Test
+    void shouldReportRegistrationAndExecutorMessages() {
+        var incarnation = new Incarnation(new Epoch(new ClusterId("c"), 1), 1);
+        var scheduler =
+                new ServiceSchedulerFactory().create(new Start(incarnation, new TreeMap<>(), host.now(), 1, Map.of()));
+        var io = new FakeIo();
+        for (var event : List.<SchedulerEvent>of(
+                new SchedulerEvent.Requested(
+                        new RequestId(1), new Request("GET", "/v2/events", Map.of(), Map.of(), Blob.EMPTY)),
+                new SchedulerEvent.Subscribed(new FrameworkId("f")),
+                new SchedulerEvent.ExecutorMessage(new AgentId("a"), new ExecutorId("e"), Blob.utf8("A")),
+                new SchedulerEvent.Error("Removed."))) {
+            for (var call : scheduler.on(new Delivery(host.now(), 1, event)).calls()) {
+                if (call instanceof SchedulerCall.Io wrapped) {
+                    io.perform(wrapped.call(), host.now(), result -> {});
+                }
+            }
+        }
+        assertThat(values(io.lastStream(), "/eventType"))
+                .endsWith("scheduler_registered_event", "framework_message_event", "scheduler_disconnected_event");
+        assertThat(values(io.lastStream(), "/message/0")).containsExactly("65");
     }
 
     @Test

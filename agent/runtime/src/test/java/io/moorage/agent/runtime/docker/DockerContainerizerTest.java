@@ -440,6 +440,23 @@ class DockerContainerizerTest extends ContainerizerContract {
     }
 
     @Test
+    void shouldKeepTheDataOfADriverVolumeBetweenContainers() throws IOException {
+        var name = "moorage-test-" + directory.getFileName();
+        var mount = new ContainerInfo.Parameter("mount", "source=" + name + ",target=/d,volume-driver=local");
+        info = new ContainerInfo(TestEngine.IMAGE, Network.NONE, List.of(), List.of(), List.of(mount), false, false);
+        try {
+            for (int run = 1; run <= 2; run++) {
+                var task = shell("echo >> /d/runs; exit $(wc -l < /d/runs)");
+                containerizer.launch(task);
+                assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(run));
+            }
+        } finally {
+            TestEngine.sweep(engine, owner);
+            engine.streams().removeVolumeCmd(name).exec();
+        }
+    }
+
+    @Test
     void shouldMountVolumes() throws IOException {
         // given
         var host = Files.createDirectory(directory.resolve("data"));
