@@ -13,6 +13,7 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
     /** The formats whose fields the CLI knows. */
     public enum Kind {
         SERVICE,
+        POD,
         CRON,
         BATCH,
         OTHER;
@@ -27,6 +28,10 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         static Kind of(JsonNode json) {
             if (json.path("kind").isTextual()) {
                 return named(json.get("kind").asText());
+            }
+            if (json.has("containers")
+                    && Stream.of("cmd", "args", "command", "container").noneMatch(json::has)) {
+                return POD;
             }
             if (Stream.of("array", "matrix", "steps").anyMatch(json::has)
                     || (json.has("tasks") && !isExportedApp(json))) {
@@ -57,16 +62,20 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
     /** Returns the absolute app ID, the cron job's name or the batch job's ID. */
     public String id() {
         var id = json.path(idField()).asText("");
-        return kind == Kind.SERVICE && !id.startsWith("/") ? "/" + id : id;
+        return hasPathId() && !id.startsWith("/") ? "/" + id : id;
     }
 
     /** Returns the IDs of the jobs that must exist before this one. */
     public List<String> prerequisites() {
-        return kind == Kind.SERVICE || kind == Kind.OTHER
+        return hasPathId() || kind == Kind.OTHER
                 ? List.of()
                 : Json.elements(json.path(kind == Kind.CRON ? "parents" : "after")).stream()
                         .map(JsonNode::asText)
                         .toList();
+    }
+
+    boolean hasPathId() {
+        return kind == Kind.SERVICE || kind == Kind.POD;
     }
 
     int line() {

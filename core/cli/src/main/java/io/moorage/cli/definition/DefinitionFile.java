@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Extracts the definitions from a file's documents, lists, groups and API exports. */
 public final class DefinitionFile {
-    private static final List<String> GROUP_MEMBERS = List.of("apps", "groups", "jobs", "*");
+    private static final List<String> GROUP_MEMBERS = List.of("apps", "pods", "groups", "jobs", "*");
     private static final List<String> GROUP_KEYS =
             List.of("id", "apps", "groups", "jobs", "*", "pods", "dependencies", "enforceRole", "version");
 
@@ -84,12 +84,6 @@ public final class DefinitionFile {
 
     private void collectGroup(JsonNode group, String parent) {
         catalog.checkKeys(group, GROUP_KEYS, "");
-        for (var key : List.of("pods")) {
-            if (!group.path(key).isEmpty() || group.path(key).asBoolean()) {
-                throw new InvalidTextException(
-                        source.line(group, key), "'%s' is not supported in a group".formatted(key));
-            }
-        }
 
         var path = resolve(parent, group.path("id").asText(""));
         int depth = enclosingGroups.size();
@@ -117,7 +111,12 @@ public final class DefinitionFile {
         var kind = Definition.Kind.of(json);
         var definition = new Definition(kind, json, file, source, List.copyOf(enclosingGroups));
         catalog.apply(kind, json);
-        if (kind == Definition.Kind.SERVICE) {
+        if (kind == Definition.Kind.POD && !enclosingGroups.isEmpty()) {
+            warn(
+                    definition.line(),
+                    "A pod is submitted without its group's settings. Use PUT /v2/groups to apply them.");
+        }
+        if (definition.hasPathId()) {
             if (!json.path("id").isTextual() || json.get("id").asText().isBlank()) {
                 throw new InvalidTextException(definition.line(), "a service needs an 'id', such as \"/web\"");
             }

@@ -57,6 +57,16 @@ class DefinitionFileTest {
     }
 
     @Test
+    void shouldReadAPodInAGroup() {
+        var pod = parse("id: g\npods:\n- id: p\n  containers: [{name: 1, resources: {mem: 8, cpu: 1}}]")
+                .getFirst();
+
+        assertThat(pod.kindName() + ":" + pod.id()).isEqualTo("pod:/g/p");
+        assertThat(pod.json().toString().replace('"', '\'')).contains("'name':'1'", "'mem':8");
+        assertThat(warnings).singleElement().asString().contains("Did you mean 'cpus'?");
+    }
+
+    @Test
     void shouldWarnOfUnknownAndDuplicateKeys() {
         parse("id: a\nid: b\nmemory: 1\ncomand: x\nhealthChecks:\n- port_index: 0");
 
