@@ -14,6 +14,7 @@ import io.moorage.service.model.HealthCheckDefinition.Protocol;
 import io.moorage.service.model.Networking;
 import io.moorage.workload.Entropy;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.TaskBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,9 +59,12 @@ final class InstanceTask {
     /** Adds the settings that apps and the containers of pods have in common. */
     static TaskInfoBuilder configure(TaskInfo built, AppDefinition definition, List<Integer> ports, TaskBuilder task) {
         var process = definition.options().process();
+        // Marathon's tty applies only to the Mesos containerizer.
+        boolean tty = process.tty()
+                && definition.spec().container().orElse(ContainerSpec.PROCESS).type() == ContainerSpec.Type.MESOS;
         return built.toBuilder()
                 .limits(process.limits())
-                .terminal(process.tty() ? Optional.of(new TerminalSize(0, 0)) : Optional.empty())
+                .terminal(tty ? Optional.of(new TerminalSize(0, 0)) : Optional.empty())
                 .check(definition
                         .options()
                         .check()

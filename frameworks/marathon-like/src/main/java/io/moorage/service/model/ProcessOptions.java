@@ -3,7 +3,6 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskLimits;
 import io.moorage.workload.json.Cursor;
-import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.SpecLimits;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.Optional;
@@ -26,10 +25,7 @@ public record ProcessOptions(TaskLimits limits, boolean tty, Optional<Integer> s
         }
         var linux = app.object("container").flatMap(container -> container.object("linuxInfo"));
         boolean image = spec.image().isPresent();
-        // With type DOCKER, Marathon accepts the field, and it has no effect.
-        if (tty && image && spec.container().orElseThrow().type() == ContainerSpec.Type.MESOS) {
-            app.invalidAt("tty", "Only a process can have a terminal. Use 'moor exec' for a shell in a container.");
-        }
+
         linux.flatMap(at -> at.object("seccomp"))
                 .filter(at -> at.has("profileName") || (image && at.bool("unconfined", false)))
                 .ifPresent(at -> at.invalid(

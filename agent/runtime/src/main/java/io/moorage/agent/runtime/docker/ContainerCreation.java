@@ -67,6 +67,7 @@ final class ContainerCreation {
                                 Integer.toString(config.logFilesMax()))));
         limit(host, isolation.limits());
         command(container.task().command(), create);
+        container.task().terminal().ifPresent(size -> create.withTty(true).withStdinOpen(true));
         GroupNetworks.holder(config, container)
                 .ifPresentOrElse(
                         holder -> host.withNetworkMode(GroupNetworks.JOIN + holder),

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.docker;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ record LogEntry(boolean stderr, Instant time, ByteBuffer text) {
     static final int TIME_BYTES = 31;
 
     private static final int FRAME_BYTES_MAX = 1 << 20;
+    private static final int PART_BYTES = 16 * 1024;
     private static final int FRAME_PADDING = 3;
     private static final int STDOUT = 1;
     private static final int STDERR = 2;
@@ -25,6 +27,9 @@ record LogEntry(boolean stderr, Instant time, ByteBuffer text) {
         int stream = in.read();
         if (stream < 0) {
             return Optional.empty();
+        }
+        if (Character.isDigit(stream)) {
+            return Optional.of(parse(false, readUnframed(stream, in)));
         }
         in.skipNBytes(FRAME_PADDING);
         int length = in.readInt();
@@ -36,6 +41,23 @@ record LogEntry(boolean stderr, Instant time, ByteBuffer text) {
         if (stream != STDOUT && stream != STDERR) {
             throw new IOException(new String(frame, StandardCharsets.UTF_8).strip());
         }
+        return Optional.of(parse(stream == STDERR, frame));
+    }
+
+    /** Reads an entry of a container with a terminal. Its log has no frames, so the entry starts with its time. */
+    private static byte[] readUnframed(int first, DataInputStream in) throws IOException {
+        var entry = new ByteArrayOutputStream();
+        for (int next = first; next >= 0; next = in.read()) {
+            entry.write(next);
+            if (next == '\n' || entry.size() == TIME_BYTES + PART_BYTES) {
+                break;
+            }
+        }
+        return entry.toByteArray();
+    }
+
+    private static LogEntry parse(boolean stderr, byte[] frame) throws IOException {
+        int length = frame.length;
         int space = 0;
         while (space < length && frame[space] != ' ') {
             space++;
@@ -44,7 +66,7 @@ record LogEntry(boolean stderr, Instant time, ByteBuffer text) {
             throw new IOException("Docker log entry has no timestamp");
         }
         var time = parseTime(new String(frame, 0, space, StandardCharsets.US_ASCII));
-        return Optional.of(new LogEntry(stream == STDERR, time, ByteBuffer.wrap(frame, space + 1, length - space - 1)));
+        return new LogEntry(stderr, time, ByteBuffer.wrap(frame, space + 1, length - space - 1));
     }
 
     /** Runs once per line, so the usual fixed-width form bypasses the general parser. */

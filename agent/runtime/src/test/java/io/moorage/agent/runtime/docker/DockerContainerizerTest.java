@@ -19,6 +19,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskLimits;
+import io.moorage.api.TerminalSize;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
@@ -454,6 +455,20 @@ class DockerContainerizerTest extends ContainerizerContract {
             TestEngine.sweep(engine, owner);
             engine.streams().removeVolumeCmd(name).exec();
         }
+    }
+
+    @Test
+    void shouldCopyTheOutputOfATerminal() throws IOException {
+        var plain = shell("test -t 0 && echo terminal >&2; printf '%040000d\\n' 0; echo end");
+        var task = plain.withTask(plain.task().toBuilder()
+                .terminal(Optional.of(new TerminalSize(0, 0)))
+                .build());
+
+        containerizer.launch(task);
+
+        assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
+        assertThat(Files.readAllLines(Path.of(task.sandbox(), "stdout")))
+                .containsExactly("terminal", "0".repeat(40_000), "end");
     }
 
     @Test
