@@ -72,9 +72,11 @@ public record Task(JsonNode json) {
             return taskId;
         }
         int start = at + INSTANCE.length();
+        var parts = taskId.substring(start).split("\\.", -1);
+        var container = parts.length == 3 && !parts[1].equals("_app") ? "." + parts[1] : "";
         return taskId.substring(0, at)
                 + "."
-                + taskId.substring(start, Math.min(taskId.length(), start + UUID_DIGITS_SHOWN));
+                + taskId.substring(start, Math.min(taskId.length(), start + UUID_DIGITS_SHOWN)) + container;
     }
 
     /** Whether a person who wrote this may have meant this task. */
