@@ -49,11 +49,21 @@ record LogEntry(boolean stderr, Instant time, ByteBuffer text) {
         var entry = new ByteArrayOutputStream();
         for (int next = first; next >= 0; next = in.read()) {
             entry.write(next);
-            if (next == '\n' || entry.size() == TIME_BYTES + PART_BYTES) {
+            if (next == '\n' || entry.size() == TIME_BYTES + PART_BYTES || (next == '\r' && timeFollows(in))) {
                 break;
             }
         }
         return entry.toByteArray();
+    }
+
+    /** Docker omits the newline after the last part of a long line, so only the next entry's time marks its end. */
+    private static boolean timeFollows(DataInputStream in) throws IOException {
+        in.mark(TIME_BYTES);
+        boolean found = Character.isDigit(in.read())
+                && new String(in.readNBytes(TIME_BYTES - 1), StandardCharsets.US_ASCII)
+                        .matches("[\\d-]{9}T[\\d:.]{18}Z ");
+        in.reset();
+        return found;
     }
 
     private static LogEntry parse(boolean stderr, byte[] frame) throws IOException {
