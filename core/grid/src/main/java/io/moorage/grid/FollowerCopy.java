@@ -198,12 +198,12 @@ public final class FollowerCopy {
         readAttempt = mine;
         port.read(term, from, result -> {
             if (mine == attempt) {
-                take(from, result);
+                take(result);
             }
         });
     }
 
-    private void take(long from, Read result) {
+    private void take(Read result) {
         switch (result) {
             case Read.Entries entries -> {
                 try {
@@ -218,14 +218,8 @@ public final class FollowerCopy {
                     broken(e);
                 }
             }
-            case Read.Failed failed -> {
-                long mine = ++attempt;
-                port.after(RETRY, () -> {
-                    if (mine == attempt) {
-                        read(from);
-                    }
-                });
-            }
+            // A position can stay unreadable after the grid has lost entries; a newer manifest leads past it.
+            case Read.Failed failed -> loadLater();
         }
     }
 

@@ -27,6 +27,7 @@ final class FakeGrid implements GridPort {
     private final List<Runnable> readers = new ArrayList<>();
     boolean holdsAppends;
     boolean refusesPages;
+    long unreadableBelow = Long.MIN_VALUE;
     boolean alone;
     int unknownAppends;
     int lostAppends;
@@ -93,6 +94,10 @@ final class FakeGrid implements GridPort {
 
     @Override
     public void read(long term, long from, Consumer<Read> done) {
+        if (from < unreadableBelow) {
+            after(Duration.ZERO, () -> done.accept(new Read.Failed("unreadable")));
+            return;
+        }
         soon.add(() -> answer(term, from, done));
     }
 

@@ -83,6 +83,27 @@ class FollowerCopyTest {
     }
 
     @Test
+    void shouldGetPastAPositionThatStaysUnreadable() {
+        // given
+        grid.unreadableBelow = 10;
+        leader.play(1);
+        follower.follow(leader.term());
+        settle(grid);
+        long term = leader.term();
+
+        // when
+        while (grid.tails.getOrDefault(term, -1L) < 20 && leader.term() == term) {
+            leader.play(1);
+            grid.run();
+        }
+        settle(grid);
+
+        // then
+        assertThat(follower.copy().orElseThrow().sequence())
+                .isEqualTo(leader.newest().turn().number());
+    }
+
+    @Test
     void shouldJoinLateByPagesAndTail() {
         // given
         leader.play(5);

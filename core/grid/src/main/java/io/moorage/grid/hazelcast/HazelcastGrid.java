@@ -42,6 +42,7 @@ public final class HazelcastGrid implements GridMember {
     private static final int READ_ENTRIES_MAX = 64;
 
     private static final long ANSWER_SECONDS_MAX = 30;
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
     private final HazelcastInstance instance;
     private final ScheduledExecutorService thread;
@@ -51,6 +52,7 @@ public final class HazelcastGrid implements GridMember {
     private final List<Runnable> onLoss = new CopyOnWriteArrayList<>();
     private final List<Runnable> onJoin = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
+    private long nextLogNanos = System.nanoTime();
 
     /**
      * Starts a member, which takes a second or two.
@@ -152,7 +154,7 @@ public final class HazelcastGrid implements GridMember {
         asked(
                 () -> inTime(ring(term).addAllAsync(entries, OverflowPolicy.OVERWRITE)),
                 newest -> done.accept(new Appended.Done(newest)),
-                error -> done.accept(new Appended.Unknown(reason(error))));
+                error -> done.accept(new Appended.Unknown(logged("append to", error))));
     }
 
     @Override
@@ -164,7 +166,7 @@ public final class HazelcastGrid implements GridMember {
                     if (error instanceof StaleSequenceException && from != OLDEST) {
                         read(term, OLDEST, done);
                     } else {
-                        done.accept(new Read.Failed(reason(error)));
+                        done.accept(new Read.Failed(logged("read", error)));
                     }
                 });
     }
@@ -314,8 +316,14 @@ public final class HazelcastGrid implements GridMember {
         return cause;
     }
 
-    private static String reason(Throwable error) {
-        return error.getClass().getSimpleName() + ": " + error.getMessage();
+    /** Returns the reason for a failure. Failures are retried quickly, so few are logged. */
+    private String logged(String action, Throwable error) {
+        var reason = error.getClass().getSimpleName() + ": " + error.getMessage();
+        if (System.nanoTime() - nextLogNanos >= 0) {
+            nextLogNanos = System.nanoTime() + LOG_INTERVAL.toNanos();
+            LOG.info("Cannot {} the grid's ring: {}", action, reason);
+        }
+        return reason;
     }
 
     @Override
