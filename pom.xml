@@ -16,6 +16,7 @@
     <module>core/codec</module>
     <module>core/wire</module>
     <module>core/endpoints</module>
+    <module>core/discovery</module>
     <module>core/workload</module>
     <module>core/engine</module>
     <module>core/hosting</module>
@@ -74,6 +75,7 @@
     <httpclient.version>5.6.5</httpclient.version>
     <jna.version>5.18.1</jna.version>
     <bouncycastle.version>1.83</bouncycastle.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -235,6 +237,12 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <!-- Parses, compresses and truncates DNS messages. The JDK has only a DNS client. -->
+      <dependency>
+        <groupId>dnsjava</groupId>
+        <artifactId>dnsjava</artifactId>
+        <version>${dnsjava.version}</version>
       </dependency>
       <!-- Parses YAML definitions for 'moor run'. The JDK has no YAML parser. -->
       <dependency>

@@ -3,6 +3,7 @@ package io.moorage.cli;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -20,6 +21,10 @@ abstract class AskingVerb extends Verb {
 
     MasterClient master() {
         return MasterSearch.find(master, surroundings());
+    }
+
+    List<MasterClient> allMasters() {
+        return MasterSearch.all(master, surroundings());
     }
 
     /** What to paste after another verb so that it asks the same master. */

@@ -7,6 +7,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.AgentPatience;
 import io.moorage.cli.host.MasterFlags;
+import io.moorage.cli.host.OwnerToken;
 import io.moorage.cli.host.RunningMaster;
 import io.moorage.cli.host.StartCache;
 import io.moorage.cli.host.Stopping;
@@ -31,6 +32,9 @@ final class MasterVerb extends HostVerb {
 
     @Mixin
     private DomainOption domain = new DomainOption();
+
+    @Mixin
+    private DnsOption dns = new DnsOption();
 
     @Mixin
     private LogOption log = new LogOption();
@@ -140,6 +144,7 @@ final class MasterVerb extends HostVerb {
         var places = places();
         var flags = options.flags(insecureListen(), domain.domain(), pluginSettings())
                 .shownAs(new Shown(hostname, cluster));
+        var names = dns.listen(this);
         var master = RunningMaster.start(
                 surroundings(),
                 data(),
@@ -151,6 +156,8 @@ final class MasterVerb extends HostVerb {
                         agentPingsMissed),
                 log.open(data(), "master"));
         master.weighFirst(first);
+        names.ifPresent(server ->
+                server.follow(OwnerToken.access(List.of(master.address()), flags.identity(), data(), surroundings())));
         answerLine(Json.object().put("url", master.url()).put("data", data().toString()));
         var peers = master.master().peers();
         int count = peers.members().size();

@@ -178,6 +178,7 @@ public final class Moor {
         verbs.put("down", DownVerb::new);
         verbs.put("master", MasterVerb::new);
         verbs.put("agent", AgentVerb::new);
+        verbs.put("proxy", ProxyVerb::new);
         verbs.put("version", VersionVerb::new);
         ServiceLoader.load(MoreVerbs.class)
                 .forEach(more -> more.verbs().forEach((name, make) -> verbs.put(name, make::apply)));

@@ -70,6 +70,9 @@ final class UpVerb extends HostVerb {
     @Mixin
     private DomainOption domain = new DomainOption();
 
+    @Mixin
+    private DnsOption dns = new DnsOption();
+
     UpVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -107,7 +110,9 @@ final class UpVerb extends HostVerb {
                         pluginSettings()),
                 masters,
                 masterArguments());
+        var names = dns.listen(this);
         Up up = Up.start(surroundings(), flags);
+        names.ifPresent(server -> server.follow(up.masterApi()));
         answerLine(up.json());
         sayReady(up.address().url(), up.recovered(), up.warnings(), startedAt);
         if (trial) {

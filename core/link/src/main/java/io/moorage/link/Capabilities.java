@@ -26,7 +26,8 @@ public final class Capabilities {
             "networks",
             "secrets",
             "task-files",
-            "task-groups"));
+            "task-groups",
+            "task-usage"));
 
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT = sorted(Set.of(

@@ -16,8 +16,10 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.TaskUsage;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -191,4 +193,13 @@ public sealed interface ToMaster extends LinkMessage {
     @TypeName("ReadInput")
     @Requires("task-files")
     record ReadInput(long requestId, TaskKey task, int input, long offset) implements ToMaster {}
+
+    /** The usage of the tasks that ran throughout the last interval. A lost report is not sent again. */
+    @TypeName("UsageReport")
+    @Requires("task-usage")
+    record UsageReport(Duration interval, List<TaskUsage> tasks) implements ToMaster {
+        public UsageReport {
+            tasks = List.copyOf(tasks);
+        }
+    }
 }

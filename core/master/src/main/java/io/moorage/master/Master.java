@@ -21,6 +21,7 @@ import io.moorage.master.agents.Enrolment;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.http.AuditLog;
 import io.moorage.master.http.BackupRoutes;
+import io.moorage.master.http.DiscoveryRoute;
 import io.moorage.master.http.ForeignNames;
 import io.moorage.master.http.HttpEndpoint;
 import io.moorage.master.http.LeaderRoute;
@@ -279,6 +280,7 @@ public final class Master implements AutoCloseable {
                 vertx, plugins, HostLinks.Times.of(limits.callbackTimeout()), version(), data.pluginLogs());
         plugins.amongMastersWith(membership::commonCapabilities);
         plugins.reachedBy(hosts);
+        plugins.readUsageFrom(agents.usage());
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
         chronicle = new Chronicle(operators::tell);
@@ -368,6 +370,7 @@ public final class Master implements AutoCloseable {
         new MembershipRoutes(membership, loop, authority, secrets.exchange()).mount(router);
         new SecretRoutes(secrets, loop, authority, tickets).mount(router);
         new BackupRoutes(parts, data.plugins()).mount(router);
+        new DiscoveryRoute(visible, peers, config.http().hostname()).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);
         if (trust.isPresent()) {
             var replication = new PluginReplication(

@@ -15,6 +15,7 @@ import io.moorage.agent.daemon.nested.TaskTerminal;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.session.ExecConnection;
 import io.moorage.agent.daemon.session.Sessions;
+import io.moorage.agent.daemon.usage.UsageReporter;
 import io.moorage.agent.engine.AgentConfig;
 import io.moorage.agent.engine.AgentEngine;
 import io.moorage.agent.engine.AgentImage;
@@ -73,6 +74,7 @@ public final class Agent implements AutoCloseable {
     private final Containerizers containerizers;
     private final OldSandboxes old;
     private final DiskWatch disk;
+    private final UsageReporter usage;
     private final AgentHttp http;
     private final ExecutorApi executors;
     private final Sessions sessions;
@@ -183,6 +185,8 @@ public final class Agent implements AutoCloseable {
         link = new MasterLink(
                 vertx, masters, settings.masterSilence(), new Random(random.nextLong()), identity, new Ears(desk));
         closers.push(link);
+        usage = new UsageReporter(loop::image, host.usage(), link::sendIfSupported);
+        closers.push(usage);
         this.closers = closers;
     }
 
@@ -237,6 +241,7 @@ public final class Agent implements AutoCloseable {
         link.start();
         old.start();
         disk.start();
+        usage.start();
         // A link that answers pings for a loop that is dead would keep the master from acting.
         var unused = loop.ended().thenAccept(sentence -> {
             LOG.warn("The agent in '{}' stopped: {}", settings.dataDirectory(), sentence);

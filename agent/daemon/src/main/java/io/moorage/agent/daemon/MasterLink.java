@@ -168,6 +168,17 @@ final class MasterLink implements AutoCloseable {
         });
     }
 
+    /** Sends an optional message if a master that supports it is connected. */
+    void sendIfSupported(ToMaster message) {
+        context.runOnContext(ignored -> {
+            var current = open;
+            if (current != null
+                    && Requirements.missing(message, current.capabilities).isEmpty()) {
+                write(current, message);
+            }
+        });
+    }
+
     void close(long linkId, String sentence) {
         context.runOnContext(ignored -> {
             var current = open;

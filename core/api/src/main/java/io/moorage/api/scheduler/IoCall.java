@@ -2,6 +2,7 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
+import io.moorage.api.TaskId;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ public sealed interface IoCall {
             case WriteStream write ->
                 write.data().length() + 16L * write.streams().size();
             case CloseStream close -> 0;
+            case ReadUsage read -> 128L * read.tasks().size();
             case SendHttp send ->
                 (long) send.body().length()
                         + send.url().length()
@@ -144,6 +146,20 @@ public sealed interface IoCall {
                             "The series of metric '%s' must have one type and distinct labels."
                                     .formatted(metric.name()));
                 }
+            }
+        }
+    }
+
+    /** Requests the measured usage of some of the scheduler's tasks. The result is one {@link IoEvent.UsageRead}. */
+    @TypeName("ReadUsage")
+    record ReadUsage(List<TaskId> tasks) implements IoCall {
+        public static final int TASKS_MAX = 20_000;
+
+        public ReadUsage {
+            tasks = List.copyOf(tasks);
+            if (tasks.size() > TASKS_MAX) {
+                throw new IllegalArgumentException(
+                        "Cannot read the usage of %d tasks at once (limit %d).".formatted(tasks.size(), TASKS_MAX));
             }
         }
     }

@@ -1,7 +1,9 @@
 package io.moorage.api.scheduler;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.TaskUsage;
 import io.moorage.api.format.TypeName;
+import java.util.List;
 
 /**
  * The result of an {@link IoCall}. Only the incarnation that made the call receives it.
@@ -21,6 +23,14 @@ public sealed interface IoEvent {
     /** An outbound request has no response. */
     @TypeName("HttpFailed")
     record HttpFailed(String id, FailureCause cause, String message) implements IoEvent {}
+
+    /** The usage of those requested tasks that have a recent measurement. */
+    @TypeName("UsageRead")
+    record UsageRead(List<TaskUsage> usage) implements IoEvent {
+        public UsageRead {
+            usage = List.copyOf(usage);
+        }
+    }
 
     /** Why a stream ended. */
     enum CloseCause {

@@ -5,6 +5,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +34,8 @@ public record LaunchRules(
             "networks",
             List.of(),
             "webhooks",
+            List.of(),
+            "proxy_hosts",
             List.of(),
             "devices",
             List.of("*"),
@@ -69,6 +72,15 @@ public record LaunchRules(
     /** Returns whether a rule lists the value. */
     public boolean allows(String rule, String value) {
         return values(rule).contains("*") || values(rule).contains(value);
+    }
+
+    /** Returns whether {@code proxy_hosts} lists a lower-case host name, or a {@code *.DOMAIN} that covers it. */
+    public boolean allowsProxyHost(String host) {
+        return values("proxy_hosts").stream()
+                .map(allowed -> allowed.toLowerCase(Locale.ROOT))
+                .anyMatch(allowed -> allowed.equals("*")
+                        || allowed.equals(host)
+                        || (allowed.startsWith("*.") && host.endsWith(allowed.substring(1))));
     }
 
     private List<String> values(String rule) {

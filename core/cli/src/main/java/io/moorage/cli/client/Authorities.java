@@ -11,12 +11,14 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 
 /** The clusters whose masters moor believes over https: the certificates of their authorities, one a file in {@code ~/.moor/authorities}. */
 public final class Authorities {
     private static final int NAME_LENGTH = 16;
 
     private final Surroundings surroundings;
+    private Optional<SSLSocketFactory> sockets = Optional.empty();
 
     public Authorities(Surroundings surroundings) {
         this.surroundings = surroundings;
@@ -28,6 +30,12 @@ public final class Authorities {
         return known.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
+    }
+
+    /** Returns the same factory each time, because connections are reused only within one factory. */
+    synchronized Optional<SSLSocketFactory> sockets() {
+        sockets = sockets.or(() -> context().map(SSLContext::getSocketFactory));
+        return sockets;
     }
 
     /** For those that cannot do without. */

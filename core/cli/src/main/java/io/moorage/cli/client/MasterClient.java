@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
@@ -81,6 +80,15 @@ public final class MasterClient {
 
     public Answer delete(String path) {
         return ask("DELETE", path, Optional.empty());
+    }
+
+    /** Sends a request without a body, with its own read timeout. */
+    Answer send(String method, String path, Duration timeout) {
+        try {
+            return answer(method + " " + path, open(method, path, (int) timeout.toMillis()));
+        } catch (IOException broken) {
+            throw unreachable(broken);
+        }
     }
 
     /** Whether anything speaks HTTP there. */
@@ -246,14 +254,11 @@ public final class MasterClient {
     }
 
     private void believe(HttpsURLConnection connection) {
-        authorities
-                .flatMap(Authorities::context)
-                .map(SSLContext::getSocketFactory)
-                .ifPresent(sockets -> {
-                    connection.setSSLSocketFactory(sockets);
-                    // The certificate says that it is a master; by which name it is reached says nothing.
-                    connection.setHostnameVerifier((name, session) -> true);
-                });
+        authorities.flatMap(Authorities::sockets).ifPresent(sockets -> {
+            connection.setSSLSocketFactory(sockets);
+            // The certificate says that it is a master; by which name it is reached says nothing.
+            connection.setHostnameVerifier((name, session) -> true);
+        });
     }
 
     private FailedException unreachable(IOException broken) {

@@ -11,12 +11,17 @@ public final class MasterSearch {
     private MasterSearch() {}
 
     public static MasterClient find(Optional<String> option, Surroundings surroundings) {
+        return firstAnswering(all(option, surroundings));
+    }
+
+    /** Returns a client for each configured master. */
+    public static List<MasterClient> all(Optional<String> option, Surroundings surroundings) {
         if (option.isPresent()) {
-            return first(option.get(), "--master", surroundings);
+            return listed(option.get(), "--master", surroundings);
         }
         var variable = surroundings.variable(VARIABLE);
         if (variable.isPresent()) {
-            return first(variable.get(), VARIABLE, surroundings);
+            return listed(variable.get(), VARIABLE, surroundings);
         }
         return CurrentMaster.read(surroundings)
                 .map(current -> ofUp(current, surroundings))
@@ -27,28 +32,27 @@ public final class MasterSearch {
                         "Start one with 'moor up', or specify one with --master HOST:PORT."));
     }
 
-    private static MasterClient ofUp(CurrentMaster current, Surroundings surroundings) {
+    private static List<MasterClient> ofUp(CurrentMaster current, Surroundings surroundings) {
         var addresses = Stream.concat(Stream.of(current.address()), new LocalMasters(current.data()).read().stream())
                 .distinct()
                 .toList();
         var token = addresses.stream()
                 .flatMap(address -> Credential.of(address, surroundings).stream())
                 .findFirst();
-        return firstAnswering(addresses.stream()
+        return addresses.stream()
                 .map(address ->
                         new MasterClient(address, "~/.moor/current", token).believing(new Authorities(surroundings)))
-                .toList());
+                .toList();
     }
 
-    /** Of several the first that answers; if none does, the first, so that the message names it. */
-    private static MasterClient first(String text, String from, Surroundings surroundings) {
-        List<MasterClient> clients = MasterAddress.parseAll(text, from).stream()
+    private static List<MasterClient> listed(String text, String from, Surroundings surroundings) {
+        return MasterAddress.parseAll(text, from).stream()
                 .map(address -> new MasterClient(address, from, Credential.of(address, surroundings))
                         .believing(new Authorities(surroundings)))
                 .toList();
-        return firstAnswering(clients);
     }
 
+    /** Returns the first that responds, or else the first, so that the error names it. */
     private static MasterClient firstAnswering(List<MasterClient> clients) {
         if (clients.size() == 1) {
             return clients.getFirst();

@@ -1,13 +1,20 @@
 package io.moorage.cli.host;
 
+import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.CurrentMaster;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
 import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,6 +34,20 @@ public final class OwnerToken {
                 ? Optional.empty()
                 : Optional.of(new Tokens(ClusterSecret.read(file.get()))
                         .ownersFrom(surroundings.clock().instant()));
+    }
+
+    /** Returns access to masters that this process started, with a fresh token for each request if they need one. */
+    public static MasterApi access(
+            List<MasterAddress> masters, IdentityConfig identity, Path masterData, Surroundings surroundings) {
+        var clients = masters.stream()
+                .map(address -> new MasterClient(address, "--http").believing(new Authorities(surroundings)))
+                .toList();
+        var secret = identity.secret().orElse(masterData.resolve("secret"));
+        return new RotatingMasters(() -> identity.asksSomebody()
+                ? clients.stream()
+                        .map(client -> client.bearing(of(secret, surroundings)))
+                        .toList()
+                : clients);
     }
 
     /** By a secret that must be there. */

@@ -19,6 +19,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.text.Words;
+import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.endpoints.ProcessLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -106,6 +107,10 @@ public final class Up implements AutoCloseable {
 
     public MasterAddress address() {
         return current.address();
+    }
+
+    public MasterApi masterApi() {
+        return OwnerToken.access(masters.addresses(), flags.master().identity(), files.masterData(), surroundings);
     }
 
     private UpFiles.Record record(boolean ready, String found) {

@@ -6,9 +6,11 @@ import io.moorage.engine.command.Command;
 import io.moorage.link.ToAgent;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.secrets.SecretResolver;
+import io.moorage.master.usage.UsageTable;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,12 +22,14 @@ import org.slf4j.LoggerFactory;
 /** All links of agents. Opened by the HTTP server, told what to say by the loop, closed with the leadership. */
 public final class AgentLinks {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLinks.class);
+    private static final long USAGE_EXPIRY_MILLIS = 30_000;
 
     private final Vertx vertx;
     private final MasterLoop loop;
     private final AgentLinkConfig config;
     private final String masterVersion;
     private final AgentFiles files;
+    private final UsageTable usage = new UsageTable(InstantSource.system());
     private volatile Optional<SecretResolver> secrets = Optional.empty();
     private final Map<Long, AgentSession> sessions = new ConcurrentHashMap<>();
     private final Map<AgentId, AgentSession> byAgent = new ConcurrentHashMap<>();
@@ -39,6 +43,7 @@ public final class AgentLinks {
         this.config = config;
         this.masterVersion = masterVersion;
         this.files = new AgentFiles(vertx, config.fileTimeout(), this::sessionOf);
+        vertx.setPeriodic(USAGE_EXPIRY_MILLIS, timer -> usage.expire());
     }
 
     /** Sets the resolver, before the first agent connects. */
@@ -48,6 +53,10 @@ public final class AgentLinks {
 
     SecretResolver secrets() {
         return secrets.orElseThrow();
+    }
+
+    public UsageTable usage() {
+        return usage;
     }
 
     public AgentFiles files() {

@@ -306,6 +306,9 @@ final class AgentSession {
                 registered(id -> new InputRelay(links.loop().published().state(), links.files())
                         .read(id, request)
                         .onSuccess(this::send));
+            case ToMaster.UsageReport report ->
+                agentId.flatMap(links.loop().published().state()::agent)
+                        .ifPresent(agent -> links.usage().record(agent.tasks().keySet(), report));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);

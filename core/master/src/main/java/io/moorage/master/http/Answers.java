@@ -1,8 +1,11 @@
 package io.moorage.master.http;
 
+import io.moorage.master.identity.Visible;
+import io.moorage.master.loop.Published;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.function.Function;
 
 /** How the native routes answer: JSON, and a sentence in {@code message} for everything that is not a success. */
 final class Answers {
@@ -55,5 +58,21 @@ final class Answers {
     /** As {@link #unknown(HttpServerResponse, String)}, once the audit log has what was asked. */
     static void unknown(RoutingContext context, String sentence) {
         later(context, sentence + UNKNOWN);
+    }
+
+    /** Responds with a document that is built, off the event loop, from the state that the caller may see. */
+    static void rendered(RoutingContext context, Visible visible, Function<Published, JsonObject> document) {
+        var published = visible.unfiltered(context);
+        if (!published.leads()) {
+            later(context, "This master is not the leader.");
+            return;
+        }
+        var sight = visible.sight(context);
+        context.vertx()
+                .executeBlocking(() -> document.apply(published.seenBy(sight)).toBuffer())
+                .onSuccess(body -> context.response()
+                        .putHeader("content-type", "application/json")
+                        .end(body))
+                .onFailure(context::fail);
     }
 }

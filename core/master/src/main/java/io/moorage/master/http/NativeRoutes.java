@@ -139,6 +139,8 @@ public final class NativeRoutes {
         new MaintenanceRoutes(vertx, parts.visible(), parts.tickets()).mount(router, ROOT);
         router.get(ROOT + "/state").handler(state::handle);
         router.get(ROOT + "/events").handler(this::events);
+        router.get(ROOT + "/usage/tasks")
+                .handler(new UsageRoute(parts.visible(), parts.agents().usage())::handle);
         router.get(ROOT + "/grid").handler(this::grid);
         router.get(ROOT + "/masters").handler(this::masters);
         router.get(ROOT + "/allocator").handler(this::allocator);

@@ -488,6 +488,10 @@ final class HostedPlugin {
         host.changed();
     }
 
+    synchronized Optional<FrameworkId> frameworkId() {
+        return subscribed;
+    }
+
     /** Whether its subscription is released. */
     synchronized boolean connected() {
         return state() == PluginState.RUNNING && subscribed.isPresent();

@@ -17,11 +17,13 @@ import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.master.outbound.OutboundHttp;
 import io.moorage.master.replication.PluginReplication;
+import io.moorage.master.usage.UsageTable;
 import io.moorage.workload.TurnScheduler;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,7 @@ public final class PluginHost implements AutoCloseable {
     private final Set<PluginId> expected = ConcurrentHashMap.newKeySet();
     private volatile Instant electedAt = Instant.EPOCH;
     private volatile boolean closed;
+    private volatile UsageTable usage = new UsageTable(InstantSource.system());
     private volatile @Nullable HostLinks hosts;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
     private volatile Supplier<Map<String, String>> address = Map::of;
@@ -371,6 +374,15 @@ public final class PluginHost implements AutoCloseable {
 
     StateLimit stateLimit() {
         return stateLimit;
+    }
+
+    /** Sets the source of task usage, before {@link #load}. */
+    public void readUsageFrom(UsageTable table) {
+        usage = table;
+    }
+
+    UsageTable usage() {
+        return usage;
     }
 
     OutboundHttp outbound() {

@@ -1,10 +1,13 @@
 package io.moorage.master.plugins;
 
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskUsage;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.RequestId;
+import io.moorage.master.usage.UsageTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +47,7 @@ final class PluginIo {
                 case IoCall.CloseStream close ->
                     Optional.ofNullable(streams.remove(close.requestId())).ifPresent(ResponseStream::end);
                 case IoCall.SendHttp send -> send(incarnation, send);
+                case IoCall.ReadUsage read -> deliver(incarnation, new IoEvent.UsageRead(usage(read)));
                 case IoCall.PublishMetrics publish -> metrics = publish.metrics();
             }
         }
@@ -100,6 +104,14 @@ final class PluginIo {
                 deliver(incarnation, event);
             }
         });
+    }
+
+    private List<TaskUsage> usage(IoCall.ReadUsage call) {
+        return plugin.frameworkId().stream()
+                .flatMap(framework -> call.tasks().stream().map(task -> new TaskKey(framework, task)))
+                .flatMap(task -> host.usage().find(task).stream())
+                .map(UsageTable.Sample::usage)
+                .toList();
     }
 
     private void deliver(Incarnation incarnation, IoEvent event) {

@@ -77,6 +77,7 @@ public final class RelayPlugin implements SchedulerFactory {
                     "result",
                     switch (event) {
                         case IoEvent.StreamClosed closed -> closed.cause().name();
+                        case IoEvent.UsageRead read -> read.toString();
                         case IoEvent.HttpFailed failed -> failed.cause().name();
                         case IoEvent.HttpResponded done ->
                             done.response().status() + " "

@@ -1,6 +1,8 @@
 package io.moorage.testkit.io;
 
 import io.moorage.api.Blob;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskUsage;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Metric;
@@ -9,6 +11,7 @@ import io.moorage.api.scheduler.Response;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ public final class FakeIo {
 
     private final Map<RequestId, FakeStream> streams = new LinkedHashMap<>();
     private final List<Exchange> exchanges = new ArrayList<>();
+    private final Map<TaskId, TaskUsage> usage = new HashMap<>();
     private Optional<FakeStream> last = Optional.empty();
     private List<Metric> metrics = List.of();
 
@@ -51,6 +55,11 @@ public final class FakeIo {
         finish(exchange(id), failure(id, cause));
     }
 
+    /** Sets what {@link IoCall.ReadUsage} returns for a task from now on. */
+    public void measure(TaskUsage measured) {
+        usage.put(measured.task().taskId(), measured);
+    }
+
     public List<Metric> metrics() {
         return metrics;
     }
@@ -70,6 +79,11 @@ public final class FakeIo {
             when exchanges.size() >= IoCall.SendHttp.IN_FLIGHT_MAX ->
                 results.accept(failure(send.id(), IoEvent.FailureCause.TOO_MANY));
             case IoCall.SendHttp send -> exchanges.add(new Exchange(send, now.plus(send.timeout()), results));
+            case IoCall.ReadUsage read ->
+                results.accept(new IoEvent.UsageRead(read.tasks().stream()
+                        .map(usage::get)
+                        .filter(Objects::nonNull)
+                        .toList()));
             case IoCall.PublishMetrics publish -> metrics = publish.metrics();
         }
     }

@@ -1,0 +1,80 @@
+package io.moorage.discovery.catalog;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The services as of the last successful poll. Not thread-safe. */
+public final class Catalog {
+    public static final String PATH = "/v2/discovery";
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .build();
+
+    private final MasterApi masters;
+    private SortedMap<String, Service> services = new TreeMap<>();
+    private String cursor = "";
+    private boolean registered;
+
+    record Page(String cursor, boolean more, boolean registered, List<Service> services) {}
+
+    public Catalog(MasterApi masters) {
+        this.masters = masters;
+    }
+
+    /**
+     * Fetches all changes since the last poll, or none of them if it throws. Returns whether there were any.
+     *
+     * @param report further query parameters, with which a proxy confirms that it applied the last poll
+     */
+    public boolean poll(String report) throws IOException {
+        var json = masters.send("GET", PATH + "?cursor=" + cursor + report);
+        var page = read(json, Page.class);
+        registered = page.registered();
+        if (page.cursor().equals(cursor)) {
+            return false;
+        }
+        var next = new TreeMap<>(services);
+        apply(page, json.path("ids"), next);
+        while (page.more()) {
+            json = masters.send("GET", PATH + "?cursor=" + page.cursor());
+            page = read(json, Page.class);
+            apply(page, json.path("ids"), next);
+        }
+        services = next;
+        cursor = page.cursor();
+        return true;
+    }
+
+    /** Returns the services, sorted by ID. */
+    public List<Service> services() {
+        return List.copyOf(services.values());
+    }
+
+    /** Returns whether the master knew the proxy that the last poll named. */
+    public boolean registered() {
+        return registered;
+    }
+
+    private static void apply(Page page, JsonNode ids, Map<String, Service> services) {
+        page.services().forEach(service -> services.put(service.id(), service));
+        if (ids.isArray()) {
+            services.keySet().retainAll(ids.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+        }
+    }
+
+    static <T> T read(JsonNode json, Class<T> type) throws IOException {
+        if (!json.isObject()) {
+            throw new IOException("The response is not a JSON object.");
+        }
+        return JSON.treeToValue(json, type);
+    }
+}

@@ -1,0 +1,11 @@
+package io.moorage.discovery.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+
+/** Blocking requests to whichever master responds. */
+@FunctionalInterface
+public interface MasterApi {
+    /** Sends a request without a body. Throws with the reason unless the response has a 2xx status. */
+    JsonNode send(String method, String path) throws IOException;
+}

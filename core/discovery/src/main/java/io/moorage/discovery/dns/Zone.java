@@ -1,0 +1,153 @@
+package io.moorage.discovery.dns;
+
+import io.moorage.discovery.catalog.ClusterAddresses;
+import io.moorage.discovery.catalog.Service;
+import io.moorage.discovery.catalog.TaskAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The records of the domain {@code mesos}, named as by Mesos-DNS. Names are in lower case and omit the domain. */
+final class Zone {
+    private static final int LABEL_LENGTH_MAX = 63;
+    private static final int CANONICAL_PREFIX_MAX = 40;
+    private static final List<String> PROTOCOLS = List.of("tcp", "udp");
+    private static final Pattern SERVICE_DOMAIN = Pattern.compile("(.*\\.)?marathon(\\.slave)?");
+    private static final Pattern INVALID = Pattern.compile("[^a-z0-9-]");
+    private static final Pattern OUTER_DASHES = Pattern.compile("^-+|-+$");
+
+    private final Map<String, Set<String>> addresses = new HashMap<>();
+    private final Map<String, Set<Target>> targets = new HashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final Map<String, String> agentIps = new HashMap<>();
+
+    /** The data of an SRV record. */
+    record Target(String name, int port) {}
+
+    /** Builds the zone. The resolver returns the IP addresses of a master's host. */
+    Zone(ClusterAddresses cluster, List<Service> services, Function<String, List<String>> resolver) {
+        names.add("");
+        addMaster("leader", cluster.leader(), resolver, "leader");
+        resolver.apply(cluster.leader().host()).forEach(ip -> add(addresses, "marathon", ip));
+        add(
+                targets,
+                "_framework._tcp.marathon",
+                new Target("marathon", cluster.leader().port()));
+        for (int i = 0; i < cluster.masters().size(); i++) {
+            addMaster("master", cluster.masters().get(i), resolver, "master" + i);
+        }
+        for (var agent : cluster.agents()) {
+            agentIps.put(agent.id(), agent.ip());
+            add(addresses, "slave", agent.ip());
+            add(targets, "_slave._tcp", new Target("slave", agent.port()));
+        }
+        services.forEach(service -> service.tasks().forEach(this::addTask));
+        // Any framework can choose its name, but must not add addresses to a service.
+        cluster.tasks().stream()
+                .filter(task -> services.isEmpty()
+                        || !SERVICE_DOMAIN.matcher(labels(task.framework())).matches())
+                .forEach(this::addTask);
+    }
+
+    Set<String> addresses(String name) {
+        return addresses.getOrDefault(name, Set.of());
+    }
+
+    Set<Target> targets(String name) {
+        return targets.getOrDefault(name, Set.of());
+    }
+
+    /** Returns whether the name or a name below it has records (RFC 8020). */
+    boolean exists(String name) {
+        return names.contains(name);
+    }
+
+    private void addMaster(
+            String group, ClusterAddresses.Master master, Function<String, List<String>> resolver, String name) {
+        for (var ip : resolver.apply(master.host())) {
+            add(addresses, group, ip);
+            add(addresses, name, ip);
+        }
+        PROTOCOLS.forEach(protocol -> add(targets, "_" + group + "._" + protocol, new Target(name, master.port())));
+    }
+
+    private void addTask(TaskAddress task) {
+        var framework = labels(task.framework());
+        var label = label(task.name());
+        if (framework.isEmpty() || label.isEmpty()) {
+            return;
+        }
+        var agent = task.agentId().substring(task.agentId().lastIndexOf('-') + 1);
+        var canonical = label(truncate(label, CANONICAL_PREFIX_MAX) + "-"
+                        + Integer.toUnsignedString(task.id().hashCode(), Character.MAX_RADIX) + "-" + agent)
+                + "." + framework;
+        var agentIp = agentIps.get(task.agentId());
+        var hostPorts = task.hostPorts().stream()
+                .map(port -> new TaskAddress.Port("", "tcp,udp", port))
+                .toList();
+        for (var name : new LinkedHashSet<>(List.of(label, labels(task.name())))) {
+            addAddress(name + "." + framework, canonical, task.ip());
+            addPorts(name, framework, canonical, task.ports());
+            if (agentIp != null) {
+                addAddress(name + "." + framework + ".slave", canonical + ".slave", agentIp);
+                addPorts(name, framework + ".slave", canonical + ".slave", hostPorts);
+                if (task.ports().isEmpty()) {
+                    addPorts(name, framework, canonical + ".slave", hostPorts);
+                }
+            }
+        }
+    }
+
+    private void addAddress(String shared, String canonical, String ip) {
+        add(addresses, shared, ip);
+        add(addresses, canonical, ip);
+    }
+
+    private void addPorts(String task, String domain, String canonical, List<TaskAddress.Port> ports) {
+        for (var port : ports) {
+            var target = new Target(canonical, port.number());
+            for (var protocol : port.protocol().split(",", -1)) {
+                var name = "_" + task + "._" + label(protocol) + "." + domain;
+                add(targets, name, target);
+                if (!port.name().isEmpty()) {
+                    add(targets, "_" + label(port.name()) + "." + name, target);
+                }
+            }
+        }
+    }
+
+    private <T> void add(Map<String, Set<T>> records, String name, T value) {
+        records.computeIfAbsent(name, absent -> new HashSet<>()).add(value);
+        var suffix = name;
+        while (names.add(suffix)) {
+            suffix = suffix.substring(suffix.indexOf('.') + 1);
+        }
+    }
+
+    /** Converts any text to a label of RFC 1123, which may be empty. */
+    static String label(String text) {
+        var valid = INVALID.matcher(
+                        text.toLowerCase(Locale.ROOT).replace('.', '-').replace('_', '-'))
+                .replaceAll("");
+        return OUTER_DASHES.matcher(truncate(valid, LABEL_LENGTH_MAX)).replaceAll("");
+    }
+
+    private static String labels(String text) {
+        return Stream.of(text.split("\\.", -1))
+                .map(Zone::label)
+                .filter(label -> !label.isEmpty())
+                .collect(Collectors.joining("."));
+    }
+
+    private static String truncate(String text, int length) {
+        return text.substring(0, Math.min(length, text.length()));
+    }
+}

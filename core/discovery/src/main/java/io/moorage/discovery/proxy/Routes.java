@@ -1,0 +1,71 @@
+package io.moorage.discovery.proxy;
+
+import io.moorage.discovery.catalog.Service;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+
+/**
+ * The service behind each host name and service port. Of several claims, the first wins.
+ *
+ * @param keys the keys of all instances that may receive traffic
+ * @param conflicts a warning for each claim that lost
+ */
+record Routes(Map<String, Route> byHost, Map<Integer, Route> byPort, Set<String> keys, Set<String> conflicts) {
+    static final Routes NONE = new Routes(Map.of(), Map.of(), Set.of(), Set.of());
+
+    /** One port of a service, with its position in the round robin. */
+    static final class Route {
+        final String service;
+        final Service.Port port;
+        // Routes are rebuilt at every change, which must not favour the first instance.
+        private int next = ThreadLocalRandom.current().nextInt();
+
+        Route(String service, Service.Port port) {
+            this.service = service;
+            this.port = port;
+        }
+
+        Optional<Service.Backend> next(Predicate<Service.Backend> usable) {
+            var backends = port.backends();
+            for (int i = 0; i < backends.size(); i++) {
+                var backend = backends.get(Math.floorMod(next++, backends.size()));
+                if (usable.test(backend)) {
+                    return Optional.of(backend);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    static Routes of(List<Service> services, ProxyConfig config) {
+        var routes = new Routes(new HashMap<>(), new HashMap<>(), new HashSet<>(), new HashSet<>());
+        for (var service : services) {
+            for (var port : service.ports()) {
+                if (config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups())) {
+                    var route = new Route(service.id(), port);
+                    port.backends().forEach(backend -> routes.keys.add(backend.key()));
+                    port.hosts().forEach(host -> routes.claim(routes.byHost, host, route));
+                    if (port.servicePort() != 0 && config.servicePorts().test(port.servicePort())) {
+                        routes.claim(routes.byPort, port.servicePort(), route);
+                    }
+                }
+            }
+        }
+        return routes;
+    }
+
+    private <K> void claim(Map<K, Route> table, K address, Route route) {
+        var holder = table.putIfAbsent(address, route);
+        if (holder != null) {
+            conflicts.add("Cannot serve '%s' at '%s': '%s' uses that address. Change one of them."
+                    .formatted(route.service, address, holder.service));
+        }
+    }
+}

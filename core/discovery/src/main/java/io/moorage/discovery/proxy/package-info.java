@@ -1,0 +1,5 @@
+/** The load balancer behind {@code moor proxy}. */
+@NullMarked
+package io.moorage.discovery.proxy;
+
+import org.jspecify.annotations.NullMarked;
