@@ -148,6 +148,7 @@ export interface App extends Requested {
   version: string;
   healthChecks?: unknown[];
   tasksStaged: number;
+  autoscale?: { minInstances: number; maxInstances: number };
   tasksRunning: number;
   tasksHealthy: number;
   tasksUnhealthy: number;
@@ -393,6 +394,13 @@ export const actions = {
   remove: (id: string) => call('DELETE', appPath(id)),
   kill: (id: string, taskId: string) => call('DELETE', `${appPath(id)}/tasks/${encodeURIComponent(taskId)}`),
 };
+
+export interface AutoscaleState {
+  status: string;
+  decisions: { at: string; from: number; to: number; reason: string }[];
+}
+
+export const readAutoscale = (appId: string) => call<AutoscaleState>('GET', `/v2/autoscale${appId}`);
 
 export const explainActions = {
   work: (plugin: string, id: string) =>

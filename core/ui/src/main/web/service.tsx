@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { since, taskName } from './amounts';
 import { type App, type AppTask, actions } from './api';
 import { Deployment, RollbackButton } from './deployment';
+import { Autoscale } from './autoscale';
 import { Explain } from './explain';
 import { type View, focus } from './live';
 import { Badge, type Deed, Outcome, Table, confirm, taskTone, taskWord, useDeed, useNow } from './pieces';
@@ -57,6 +58,7 @@ export function ServicePage({ view, id }: { view: View; id: string }) {
           </ul>
         </>
       )}
+      {app.autoscale && <Autoscale key={app.id} id={app.id} {...app.autoscale} />}
       <h2>Definition</h2>
       <Definition app={app} />
     </>

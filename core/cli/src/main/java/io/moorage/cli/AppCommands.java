@@ -7,6 +7,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.explain.SecretWaits;
 import io.moorage.cli.explain.WaitingWork;
 import io.moorage.cli.service.App;
+import io.moorage.cli.service.AppDetails;
 import io.moorage.cli.service.Cluster;
 import io.moorage.cli.service.Explanation.Exit;
 import io.moorage.cli.service.Following;
@@ -34,6 +35,8 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
         json.set("app", app.json());
         json.put("state", app.state());
         stderr.forEach(json.putArray("lastErrorLines")::add);
+        var details = AppDetails.fetch(services.master(), app);
+        details.addTo(json);
         verb.answer(json);
         verb.say("%s: %s, %d of %d running%s"
                 .formatted(
@@ -64,6 +67,7 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
                                 failed.path("message").asText())));
         app.explanation().sentences().stream().skip(1).forEach(sentence -> verb.say("  reason      " + sentence));
         app.explanation().nextTryAt().ifPresent(at -> verb.say("  next retry  " + Words.relative(at, verb.now())));
+        details.lines(app, verb.now()).forEach(verb::say);
         tasks(app);
         exits(exits, stderr);
     }

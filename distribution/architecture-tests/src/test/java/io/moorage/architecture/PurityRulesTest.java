@@ -17,6 +17,8 @@ class PurityRulesTest {
         "io.moorage.workload..",
         "io.moorage.agent.engine..",
         "io.moorage.service.engine..",
+        "io.moorage.service.autoscale..",
+        "io.moorage.service.discovery..",
         "io.moorage.cron.engine..",
         "io.moorage.cron.schedule..",
         "io.moorage.batch.engine..",

@@ -392,6 +392,35 @@ public final class BenchVerb implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(description = "Measure many apps on simulated agents: start time, event lag, heap and proxy latency.")
+    int services(
+            @Option(
+                            names = "--apps",
+                            paramLabel = "N",
+                            defaultValue = "1000",
+                            description = "number of apps (default: 1000)")
+                    int apps,
+            @Option(
+                            names = "--instances",
+                            paramLabel = "N",
+                            defaultValue = "10",
+                            description = "instances per app (default: 10)")
+                    int instances,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA) Optional<Path> data)
+            throws IOException, InterruptedException {
+        if (apps < 1 || apps > 9_999 || instances < 1 || instances > 50_000) {
+            throw new ParameterException(spec.commandLine(), "Specify 1 to 9999 apps and 1 to 50000 instances.");
+        }
+        var report = new Report(surroundings, "services");
+        report.put("apps", apps);
+        report.put("instances", instances);
+        try (var master = BenchMaster.start(data, surroundings)) {
+            new ServicesBenchmark(master, report).measure(apps, instances, surroundings);
+        }
+        report.print();
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Measure a tenant's list of apps against the unfiltered list.")
     int tenancy(
             @Option(

@@ -1,12 +1,16 @@
 package io.moorage.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.service.autoscale.Autoscaler;
+import io.moorage.service.discovery.Discovery;
+import io.moorage.service.engine.AddressPolicy;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
 import io.moorage.service.events.EventBus;
@@ -17,6 +21,7 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.http.Call;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
@@ -24,6 +29,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -33,13 +39,20 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
 
     private final ServiceEngine engine;
     private final ServiceKind api;
+    private final Discovery discovery;
+    private final Autoscaler autoscaler;
     private final PodKind pods;
     private final EventBus events;
 
     ServiceScheduler(Start start, FrameworkInfo framework) {
         var stored = new TreeMap<>(start.state());
         stored.remove(EventBus.STATE_KEY);
+        var proxies = take(stored, Discovery.KEY);
+        var decisions = take(stored, Autoscaler.KEY);
         engine = new ServiceEngine(StateLoader.load(stored), framework);
+        discovery = new Discovery(engine, proxies);
+        autoscaler = new Autoscaler(engine, decisions);
+        engine.state().listen(autoscaler);
         var routes = new Api(engine, start.config());
         api = new ServiceKind(engine, routes);
         pods = new PodKind(engine, routes);
@@ -55,7 +68,9 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
 
     @Override
     protected void on(Turn turn, SchedulerEvent event) {
-        if (!events.take(turn, event)) {
+        if (event instanceof SchedulerEvent.TimerFired timer && timer.name().equals(Autoscaler.TIMER)) {
+            autoscaler.timerFired(turn);
+        } else if (!events.take(turn, event)) {
             engine.on(turn, event);
         }
     }
@@ -67,11 +82,19 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
 
     @Override
     protected void onIoEvent(Turn turn, IoEvent event) {
+        autoscaler.on(turn, event);
         events.take(turn, event);
     }
 
     @Override
     protected Response answer(Turn turn, Request request) {
+        var path = request.path() + "/";
+        if (path.startsWith("/v2/discovery/")) {
+            return discovery.handle(turn, Call.of(request).from(2));
+        }
+        if (path.startsWith("/v2/autoscale/")) {
+            return autoscaler.handle(turn, Call.of(request).from(2));
+        }
         return (KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api).handle(turn, request);
     }
 
@@ -92,13 +115,33 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     }
 
     @Override
+    protected Map<String, String> violations(Turn turn) {
+        var found = new TreeMap<>(super.violations(turn));
+        engine.view(turn)
+                .apps()
+                .forEach(app -> AddressPolicy.violation(turn.caller(), app.definition())
+                        .ifPresent(message -> found.putIfAbsent(app.id().value(), message)));
+        return found;
+    }
+
+    @Override
     protected Response failure() {
         return Answer.message(500, "Internal error in the service framework. See the log for details.");
     }
 
     @Override
     protected void settle(Turn turn) {
+        discovery.settle(turn);
+        autoscaler.settle(turn);
         engine.settle(turn);
         events.flush(turn);
+    }
+
+    /** Removes and returns the records whose keys have a prefix. */
+    private static Map<String, Blob> take(SortedMap<String, Blob> stored, String prefix) {
+        var range = stored.subMap(prefix, prefix + Character.MAX_VALUE);
+        var taken = Map.copyOf(range);
+        range.clear();
+        return taken;
     }
 }

@@ -160,14 +160,15 @@ public final class Commands {
         return changes(turn).restart(app.get()).apply(force);
     }
 
-    /** Changes only the instance count. It is rejected while the app is being deployed. */
-    public Result<Change> scale(Turn turn, AppId id, int count) {
-        return view(turn)
-                .app(id)
-                .map(app -> changes(turn)
-                        .want(app.definition().withInstances(count))
-                        .apply(false))
-                .orElseGet(() -> new Result.Refused<>(Refusal.noApp(id)));
+    /**
+     * Stores a new count for an app that is not being deployed. It starts no deployment: in a full cluster, that would
+     * never end, and would block both updates and scaling down.
+     */
+    public void autoscale(Turn turn, AppId id, int count) {
+        var app = state.app(id).orElseThrow();
+        new VersionHistory(state).beforeChange(app, turn.now());
+        var at = turn.now().isAfter(app.version()) ? turn.now() : app.version().plusMillis(1);
+        state.put(new App(app.definition().withInstances(count), at, app.configVersion(), at, app.sameConfigs()));
     }
 
     /** Ends these instances; they are replaced. */

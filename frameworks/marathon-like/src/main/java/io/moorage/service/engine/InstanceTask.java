@@ -18,7 +18,6 @@ import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.TaskBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +50,7 @@ final class InstanceTask {
                 .ports(
                         PortAssignment.ranges(PortAssignment.published(hostPorts)),
                         mappings(definition.networking(), hostPorts, index -> true));
-        return configure(task.build(taskId, name(app), offer.agentId()), definition, ports, task)
+        return configure(task.build(taskId, app.id().taskName(), offer.agentId()), definition, ports, task)
                 .discovery(discovery(app, ports, index -> true))
                 .build();
     }
@@ -112,20 +111,12 @@ final class InstanceTask {
         }
         return Optional.of(new DiscoveryInfo(
                 DiscoveryInfo.Visibility.FRAMEWORK,
-                Optional.of(name(app)),
+                Optional.of(app.id().taskName()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 found,
                 Collections.emptySortedMap()));
-    }
-
-    /** The path from its end, as DNS names of tasks are made of it. */
-    private static String name(App app) {
-        var segments =
-                new ArrayList<>(Arrays.asList(app.id().value().substring(1).split("/", -1)));
-        Collections.reverse(segments);
-        return String.join(".", segments);
     }
 
     private static HealthCheck healthCheck(HealthCheckDefinition check, List<Integer> hostPorts, TaskBuilder task) {

@@ -44,6 +44,7 @@ final class JointChange {
     private final ServiceState state;
     private final Turn turn;
     private final TenantView view;
+    private final AddressPolicy addresses;
     private final ChangeSet changes;
     private final VersionHistory history;
     private final Set<AppId> listed = new HashSet<>();
@@ -61,6 +62,7 @@ final class JointChange {
         this.state = state;
         this.turn = turn;
         view = new TenantView(state, turn);
+        addresses = new AddressPolicy(state, turn.caller());
         roles.addAll(state.roles().roles());
         apps = state.apps().size();
         groups = state.groups(GroupPath.ROOT).size();
@@ -139,10 +141,11 @@ final class JointChange {
                 .flatMap(id -> changes.app(id).stream());
         ResidentRules.check(given, current).ifPresent(this::refuse);
         DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
+        var before = current.map(App::definition);
+        addresses.check(given, before).ifPresent(this::refuse);
         if (refusal.isPresent()) {
             return this;
         }
-        var before = current.map(App::definition);
         var ownPorts = before.map(app -> app.networking().servicePorts()).orElse(List.of());
         var assigned = ServicePorts.assign(
                 given,

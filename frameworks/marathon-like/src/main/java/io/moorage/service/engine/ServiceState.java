@@ -165,7 +165,7 @@ public final class ServiceState {
         return deploymentOf(id).stream().toList();
     }
 
-    Optional<Deployment> deploymentOf(AppId id) {
+    public Optional<Deployment> deploymentOf(AppId id) {
         return Optional.ofNullable(locks.get(id));
     }
 
@@ -375,7 +375,7 @@ public final class ServiceState {
         return ids.stream().flatMap(id -> deploymentOf(id).stream()).distinct().toList();
     }
 
-    Optional<Role> lastRole(AppId id) {
+    public Optional<Role> lastRole(AppId id) {
         return app(id).map(app -> app.definition().spec().claim().role())
                 .or(() -> Optional.ofNullable(deletedRoles.get(id)));
     }

@@ -51,7 +51,13 @@ public record AppDefinition(
             UpgradeStrategy upgrade,
             KillSelection killSelection,
             UnreachableStrategy unreachable,
-            Rollout rollout) {}
+            Rollout rollout,
+            Optional<Autoscale> autoscale) {
+        private Lifecycle withoutAutoscale() {
+            return new Lifecycle(
+                    killGracePeriodSeconds, upgrade, killSelection, unreachable, rollout, Optional.empty());
+        }
+    }
 
     /** Both are shares of the wanted count, from 0 to 1. */
     public record UpgradeStrategy(double minimumHealthCapacity, double maximumOverCapacity) {}
@@ -83,7 +89,26 @@ public record AppDefinition(
 
     /** Whether running instances of {@code other} must be replaced; a changed count alone replaces none. */
     public boolean differsBeyondCount(AppDefinition other) {
-        return !withInstances(0).equals(other.withInstances(0));
+        return !withoutScale().equals(other.withoutScale());
+    }
+
+    private AppDefinition withoutScale() {
+        return new AppDefinition(
+                id,
+                spec,
+                0,
+                networking,
+                healthChecks,
+                backoff,
+                lifecycle.withoutAutoscale(),
+                labels,
+                roles,
+                dependencies,
+                options);
+    }
+
+    public Optional<Autoscale> autoscale() {
+        return lifecycle.autoscale();
     }
 
     /** Returns a copy with another specification, whose role it adopts. */

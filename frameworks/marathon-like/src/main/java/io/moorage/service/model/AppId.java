@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -99,5 +100,10 @@ public record AppId(String value) implements Comparable<AppId> {
         int beforeName = taskId.lastIndexOf('.', taskId.lastIndexOf('.') - 1);
         int marker = taskId.lastIndexOf(".instance-", beforeName - 1);
         return marker < 0 ? taskId.lastIndexOf(".instance-") : marker;
+    }
+
+    /** Returns the name of the app's tasks: the path's segments in reverse order, joined by dots. */
+    public String taskName() {
+        return String.join(".", List.of(value.substring(1).split("/", -1)).reversed());
     }
 }

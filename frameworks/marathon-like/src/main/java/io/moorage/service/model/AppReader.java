@@ -71,17 +71,22 @@ public final class AppReader {
                 app.number("backoffSeconds", 1, 0, AppLimits.SECONDS_MAX),
                 app.number("backoffFactor", 1.15, 1, AppLimits.BACKOFF_FACTOR_MAX),
                 app.number("maxLaunchDelaySeconds", 300, 0, AppLimits.SECONDS_MAX));
-        int instances = app.integer("instances", 1, 0, AppLimits.INSTANCES_MAX);
+        var autoscale = Autoscale.read(app, spec.sizes());
+        int instances =
+                app.integer("instances", autoscale.map(Autoscale::minInstances).orElse(1), 0, AppLimits.INSTANCES_MAX);
 
         if (!options.externalVolumes().isEmpty() && !app.has("upgradeStrategy")) {
             // The old instance must release the volume first.
             node.putObject("upgradeStrategy").put("minimumHealthCapacity", 0).put("maximumOverCapacity", 0);
         }
+        if (autoscale.isPresent() && !options.externalVolumes().isEmpty()) {
+            app.invalidAt("autoscale", "An app with an external volume has one instance and cannot be autoscaled.");
+        }
         boolean resident = !options.persistentVolumes().isEmpty();
         if (resident) {
             PersistentVolumeJson.addDefaults(node);
         }
-        var lifecycle = readLifecycle(app, networking);
+        var lifecycle = readLifecycle(app, networking, autoscale);
         if (resident) {
             PersistentVolumeJson.check(app, lifecycle);
         }
@@ -127,7 +132,7 @@ public final class AppReader {
         return id;
     }
 
-    private static Lifecycle readLifecycle(Cursor app, Networking networking) {
+    private static Lifecycle readLifecycle(Cursor app, Networking networking, Optional<Autoscale> autoscale) {
         var upgrade = app.object("upgradeStrategy");
         return new Lifecycle(
                 app.integer("taskKillGracePeriodSeconds", 0, AppLimits.SECONDS_MAX),
@@ -138,7 +143,8 @@ public final class AppReader {
                                 .orElse(1.0)),
                 app.choice("killSelection", KillSelection.class, KillSelection.YOUNGEST_FIRST),
                 readUnreachable(app),
-                Rollout.read(upgrade, ReadinessCheck.read(app, networking)));
+                Rollout.read(upgrade, ReadinessCheck.read(app, networking)),
+                autoscale);
     }
 
     private static UnreachableStrategy readUnreachable(Cursor app) {

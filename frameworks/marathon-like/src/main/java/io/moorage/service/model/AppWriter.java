@@ -52,6 +52,7 @@ public final class AppWriter {
         var checks = json.putArray("healthChecks");
         app.healthChecks().forEach(check -> writeHealthCheck(checks.addObject(), check));
         json.put("instances", app.instances());
+        app.autoscale().ifPresent(autoscale -> autoscale.write(json));
         textByName(json.putObject("labels"), app.labels());
         SpecWriter.network(
                 json, app.networking().mode() == NetworkSpec.Mode.BRIDGE ? NetworkSpec.BRIDGE : spec.network());

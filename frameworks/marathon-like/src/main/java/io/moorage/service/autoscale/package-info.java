@@ -1,0 +1,5 @@
+/** Scales apps on their measured CPU and memory use. */
+@NullMarked
+package io.moorage.service.autoscale;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package io.moorage.service.discovery;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.service.engine.App;
+import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.ServiceState;
+import io.moorage.service.model.ProxyLabels;
+import io.moorage.workload.json.JsonText;
+import java.util.List;
+
+/** Writes one app of the catalog. */
+final class CatalogJson {
+    private CatalogJson() {}
+
+    static ObjectNode write(ServiceState state, App app) {
+        var instances = InstanceAddress.of(state, app, Instance::works);
+        var json = JsonText.object()
+                .put("id", app.id().value())
+                .put("name", app.id().taskName());
+        var ports = json.putArray("ports");
+        var labels = new ProxyLabels(app.definition());
+        labels.served().forEach(index -> writePort(ports.addObject(), labels, index, instances));
+        var tasks = json.putArray("tasks");
+        instances.forEach(address -> writeTask(tasks.addObject(), address));
+        return json;
+    }
+
+    private static void writePort(ObjectNode json, ProxyLabels labels, int index, List<InstanceAddress> instances) {
+        json.put("servicePort", labels.servicePort(index)).put("http", labels.http(index));
+        labels.hosts(index).forEach(json.putArray("hosts")::add);
+        labels.groups(index).forEach(json.putArray("groups")::add);
+        var port = labels.app().networking().ports().get(index);
+        var backends = json.putArray("backends");
+        for (var address : instances) {
+            address.serving(port, index)
+                    .ifPresent(endpoint -> backends.addObject()
+                            .put("key", InstanceAddress.key(address.instance()))
+                            .put("host", endpoint.host())
+                            .put("port", endpoint.number()));
+        }
+    }
+
+    private static void writeTask(ObjectNode json, InstanceAddress address) {
+        var instance = address.instance();
+        json.put("id", instance.taskId().value())
+                .put("name", instance.appId().taskName())
+                .put("framework", "marathon")
+                .put("agentId", instance.agentId().value())
+                .put("ip", instance.place().ip());
+        instance.place().ports().forEach(json.putArray("hostPorts")::add);
+        var ports = json.putArray("ports");
+        for (var endpoint : address.endpoints()) {
+            ports.addObject()
+                    .put("name", endpoint.port().name().orElse(""))
+                    .put("protocol", endpoint.port().protocol())
+                    .put("number", endpoint.ownNumber());
+        }
+    }
+}

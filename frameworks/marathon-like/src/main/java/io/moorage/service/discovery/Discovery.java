@@ -1,0 +1,144 @@
+package io.moorage.service.discovery;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
+import io.moorage.api.scheduler.Response;
+import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.TenantView;
+import io.moorage.service.model.AppId;
+import io.moorage.workload.Turn;
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.http.Call;
+import io.moorage.workload.json.JsonText;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Serves {@code /v2/discovery}, and delays the kill of instances that a proxy still uses. */
+public final class Discovery {
+    /** The prefix of the stored keys. */
+    public static final String KEY = Proxies.KEY;
+
+    /** A page ends after the app with which it reaches this many apps and instances. */
+    private static final int PAGE_ENTRIES = 1_000;
+
+    private static final Pattern CURSOR = Pattern.compile("(.+)\\.(\\d{1,18})");
+
+    private final ServiceEngine engine;
+    private final Revisions revisions;
+    private final Proxies proxies;
+    private final Set<AppId> held = new TreeSet<>();
+    /** Distinguishes this scheduler's revisions from those of earlier ones. */
+    private String epoch = "";
+
+    public Discovery(ServiceEngine engine, Map<String, Blob> stored) {
+        this.engine = engine;
+        revisions = new Revisions(engine.state().apps());
+        proxies = new Proxies(stored);
+        engine.state().listen(revisions);
+        engine.holdKills((instance, now) -> inUse(instance));
+    }
+
+    /** Handles a request whose segments start below {@code /v2/discovery}. */
+    public Response handle(Turn turn, Call call) {
+        if (call.resource().equals("proxies") && call.rest().size() == 1) {
+            return registration(turn, call.method(), call.rest().getFirst());
+        }
+        if (!call.method().equals("GET")) {
+            return Answer.message(405, "Use GET for this path.");
+        }
+        if (call.segments().isEmpty()) {
+            return poll(turn, call);
+        }
+        if (call.segments().equals(List.of("prometheus"))) {
+            return Answer.json(
+                    200,
+                    PrometheusTargets.write(engine.state(), engine.view(turn).apps(), call));
+        }
+        return AppId.parse(String.join("/", call.rest()))
+                .filter(id -> call.resource().equals("apps"))
+                .flatMap(engine.view(turn)::app)
+                .map(app -> Answer.json(200, CatalogJson.write(engine.state(), app)))
+                .orElseGet(() -> Answer.message(404, "No such app or endpoint: " + call.path()));
+    }
+
+    public void settle(Turn turn) {
+        proxies.settle(turn);
+    }
+
+    private boolean inUse(Instance instance) {
+        boolean used = instance.running()
+                && proxies.mayUse(
+                        InstanceAddress.key(instance),
+                        engine.state().lastRole(instance.appId()),
+                        revisions.withdrawal(instance));
+        if (used) {
+            held.add(instance.appId());
+        }
+        return used;
+    }
+
+    private Response registration(Turn turn, String method, String id) {
+        if (!id.matches("[\\w-]{1,64}")) {
+            return Answer.message(400, "A proxy ID must have 1 to 64 letters, digits, dashes or underscores.");
+        }
+        return switch (method) {
+            case "PUT" ->
+                proxies.register(id, turn.caller())
+                        ? Answer.empty(204)
+                        : Answer.message(
+                                409,
+                                "Too many proxies are registered (limit %d). Stop one first."
+                                        .formatted(Proxies.PER_TENANT_MAX));
+            case "DELETE" -> {
+                proxies.remove(id);
+                replanHeld();
+                yield Answer.empty(204);
+            }
+            default -> Answer.message(405, "Use PUT or DELETE for this path.");
+        };
+    }
+
+    private Response poll(Turn turn, Call call) {
+        if (epoch.isEmpty()) {
+            epoch = turn.entropy().uuid();
+        }
+        var cursor = CURSOR.matcher(call.parameter("cursor").orElse(""));
+        long known =
+                cursor.matches() && cursor.group(1).equals(epoch) ? Long.parseLong(cursor.group(2)) : Revisions.NONE;
+        var proxy = call.parameter("proxy").orElse("");
+        var busy = Set.copyOf(List.of(call.parameter("busy").orElse("").split(",", -1)));
+        if (proxies.report(proxy, known, busy, turn.now())) {
+            replanHeld();
+        }
+        return Answer.json(200, page(engine.view(turn), known).put("registered", proxies.contains(proxy)));
+    }
+
+    private ObjectNode page(TenantView view, long known) {
+        var json = JsonText.object();
+        var services = json.putArray("services");
+        long reached = revisions.latest();
+        int entries = 0;
+        for (var change : revisions.after(known).entrySet()) {
+            var service = view.app(change.getValue()).map(app -> CatalogJson.write(engine.state(), app));
+            service.ifPresent(services::add);
+            entries += service.map(added -> 1 + added.path("tasks").size()).orElse(0);
+            if (entries >= PAGE_ENTRIES) {
+                reached = change.getKey();
+                break;
+            }
+        }
+        if (revisions.removedAfter(known)) {
+            view.apps().stream().map(app -> app.id().value()).forEach(json.putArray("ids")::add);
+        }
+        return json.put("cursor", epoch + "." + reached).put("more", reached < revisions.latest());
+    }
+
+    private void replanHeld() {
+        held.forEach(engine::replan);
+        held.clear();
+    }
+}

@@ -1,0 +1,119 @@
+package io.moorage.service.discovery;
+
+import io.moorage.api.Blob;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.state.StateReader;
+import io.moorage.workload.state.StateWriter;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The registered proxies and their last reports. Registrations are stored, so that a new leader waits for them. */
+final class Proxies {
+    static final String KEY = "proxy:";
+    static final int PER_TENANT_MAX = 500;
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+    private static final Logger LOG = System.getLogger(Proxies.class.getName());
+
+    private final Map<String, Registration> byId = new TreeMap<>();
+    private final StateWriter writer = new StateWriter();
+    private Instant nextExpiry = Instant.MIN;
+
+    private static final class Registration {
+        final Requester owner;
+        Optional<Instant> seenAt = Optional.empty();
+        long revision = Revisions.NONE;
+        Set<String> busy = Set.of();
+
+        Registration(List<Role> roles) {
+            owner = Requester.of(roles, LaunchPolicy.NONE);
+        }
+    }
+
+    Proxies(Map<String, Blob> stored) {
+        new StateReader(1, (key, why) -> LOG.log(Level.WARNING, "Skipping stored record ''{0}'': {1}.", key, why))
+                .readJson(
+                        stored,
+                        (key, json) -> byId.put(
+                                key.substring(KEY.length()),
+                                new Registration(json.path("roles")
+                                        .valueStream()
+                                        .map(role -> new Role(role.asText()))
+                                        .toList())));
+    }
+
+    /** Returns false if the caller's roles have too many proxies. */
+    boolean register(String id, Requester caller) {
+        if (byId.containsKey(id)) {
+            return true;
+        }
+        if (byId.values().stream()
+                        .filter(proxy -> proxy.owner.roles().equals(caller.roles()))
+                        .count()
+                >= PER_TENANT_MAX) {
+            return false;
+        }
+        byId.put(id, new Registration(caller.roles()));
+        var json = JsonText.object().put("v", 1);
+        caller.roles().stream().map(Role::value).forEach(json.putArray("roles")::add);
+        writer.put(KEY + id, json);
+        return true;
+    }
+
+    void remove(String id) {
+        if (byId.remove(id) != null) {
+            writer.delete(KEY + id);
+        }
+    }
+
+    boolean contains(String id) {
+        return byId.containsKey(id);
+    }
+
+    /** Records what a proxy has applied and still uses. Returns whether that differs from its last report. */
+    boolean report(String id, long revision, Set<String> busy, Instant now) {
+        var proxy = byId.get(id);
+        if (proxy == null) {
+            return false;
+        }
+        boolean changed = proxy.revision != revision || !proxy.busy.equals(busy);
+        proxy.seenAt = Optional.of(now);
+        proxy.revision = revision;
+        proxy.busy = busy;
+        return changed;
+    }
+
+    /** Returns whether a proxy may still send traffic to an instance that was withdrawn in the given revision. */
+    boolean mayUse(String key, Optional<Role> role, long withdrawal) {
+        return byId.values().stream()
+                .filter(proxy -> role.map(proxy.owner::owns).orElse(true))
+                .anyMatch(
+                        proxy -> proxy.revision < withdrawal || proxy.busy.contains(key) || proxy.busy.contains("all"));
+    }
+
+    /** Removes silent proxies and stores the changes. Silence counts from this scheduler's start at the earliest. */
+    void settle(Turn turn) {
+        var now = turn.now();
+        if (!byId.isEmpty() && !now.isBefore(nextExpiry)) {
+            nextExpiry = now.plusSeconds(1);
+            new TreeMap<>(byId).forEach((id, proxy) -> {
+                var seenAt = proxy.seenAt.orElse(now);
+                proxy.seenAt = Optional.of(seenAt);
+                if (seenAt.plus(SILENCE_MAX).isBefore(now)) {
+                    remove(id);
+                }
+            });
+        }
+        writer.flush(turn);
+    }
+}

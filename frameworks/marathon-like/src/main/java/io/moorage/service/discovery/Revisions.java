@@ -1,0 +1,87 @@
+package io.moorage.service.discovery;
+
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.service.engine.App;
+import io.moorage.service.engine.EngineListener;
+import io.moorage.service.engine.Instance;
+import io.moorage.service.model.AppId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Numbers the changes of the catalog, so that a poll costs only as much as has changed. Not stored. */
+final class Revisions implements EngineListener {
+    /** The revision of a client that has nothing from this scheduler yet. */
+    static final long NONE = -1;
+
+    private final NavigableMap<Long, AppId> appsByRevision = new TreeMap<>();
+    private final Map<AppId, Long> revisionsByApp = new HashMap<>();
+    private final Map<TaskId, Long> withdrawals = new HashMap<>();
+    private long latest;
+    private long lastRemoval;
+
+    Revisions(Collection<App> apps) {
+        apps.forEach(app -> changed(app.id()));
+    }
+
+    @Override
+    public void appChanged(Optional<App> before, Optional<App> after) {
+        var id = after.or(() -> before).orElseThrow().id();
+        changed(id);
+        if (after.isEmpty()) {
+            appsByRevision.remove(latest);
+            revisionsByApp.remove(id);
+        }
+        // An app that changes its role disappears for the callers of its old role.
+        if (before.isPresent() && !before.map(Revisions::role).equals(after.map(Revisions::role))) {
+            lastRemoval = latest;
+        }
+    }
+
+    @Override
+    public void instanceChanged(Optional<Instance> before, Optional<Instance> after) {
+        var instance = after.or(() -> before).orElseThrow();
+        var was = before.filter(Instance::works).map(Instance::place);
+        var is = after.filter(Instance::works).map(Instance::place);
+        if (!was.equals(is) && revisionsByApp.containsKey(instance.appId())) {
+            changed(instance.appId());
+        }
+        if (after.isEmpty() || is.isPresent()) {
+            withdrawals.remove(instance.taskId());
+        } else if (was.isPresent()) {
+            withdrawals.put(instance.taskId(), latest);
+        }
+    }
+
+    long latest() {
+        return latest;
+    }
+
+    /** Returns the apps that changed after a revision, by the revision of their last change. */
+    SortedMap<Long, AppId> after(long revision) {
+        return appsByRevision.tailMap(revision, false);
+    }
+
+    boolean removedAfter(long revision) {
+        return lastRemoval > revision;
+    }
+
+    /** Returns the first revision without the instance; 0 if this scheduler has never listed it. */
+    long withdrawal(Instance instance) {
+        return withdrawals.getOrDefault(instance.taskId(), 0L);
+    }
+
+    private void changed(AppId id) {
+        Optional.ofNullable(revisionsByApp.put(id, ++latest)).ifPresent(appsByRevision::remove);
+        appsByRevision.put(latest, id);
+    }
+
+    private static Role role(App app) {
+        return app.definition().roles().role();
+    }
+}

@@ -1,0 +1,90 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.tenancy.Requester;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.ProxyLabels;
+import io.moorage.service.model.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a tenant from taking the host name, service port or DNS name of another. Create one for each request. */
+public final class AddressPolicy {
+    /** DNS cuts longer names, which could make two of them equal. */
+    private static final int DNS_LABEL_MAX = 63;
+
+    private final ServiceState state;
+    private final Requester caller;
+    private @Nullable Set<String> foreign;
+
+    AddressPolicy(ServiceState state, Requester caller) {
+        this.state = state;
+        this.caller = caller;
+    }
+
+    /** Returns an error message if the launch policy does not grant one of the app's host names. */
+    public static Optional<String> violation(Requester caller, AppDefinition app) {
+        var role = app.spec().claim().role();
+        return caller.rules(role)
+                .flatMap(rules ->
+                        hosts(app).filter(host -> !rules.allowsProxyHost(host)).findFirst())
+                .map(host ->
+                        "Launch policy rule 'proxy_hosts' of role '%s' does not allow '%.253s'. Remove the label, or ask an operator to grant it."
+                                .formatted(role.value(), host));
+    }
+
+    Optional<Refusal> check(AppDefinition app, Optional<AppDefinition> stored) {
+        if (stored.isPresent() && !app.differsBeyondCount(stored.get())) {
+            return Optional.empty();
+        }
+        return violation(caller, app)
+                .map(message -> Refusal.of(Refusal.Kind.FORBIDDEN, message))
+                .or(() -> caller.confined() ? conflict(app, stored) : Optional.empty());
+    }
+
+    private Optional<Refusal> conflict(AppDefinition app, Optional<AppDefinition> stored) {
+        var kept = stored.stream().flatMap(AddressPolicy::addresses).collect(Collectors.toSet());
+        return addresses(app)
+                .filter(address -> !kept.contains(address) && foreign().contains(address))
+                .findFirst()
+                .map(address -> Refusal.of(
+                        Refusal.Kind.DUPLICATE,
+                        "The %s is in use in another role. Choose another one.".formatted(address)));
+    }
+
+    private Set<String> foreign() {
+        if (foreign == null) {
+            foreign = state.apps().stream()
+                    .map(App::definition)
+                    .filter(app -> !caller.owns(app.spec().claim().role()))
+                    .flatMap(AddressPolicy::addresses)
+                    .collect(Collectors.toSet());
+        }
+        return foreign;
+    }
+
+    private static Stream<String> hosts(AppDefinition app) {
+        var labels = new ProxyLabels(app);
+        return labels.served().mapToObj(labels::hosts).flatMap(List::stream);
+    }
+
+    private static Stream<String> addresses(AppDefinition app) {
+        var labels = new ProxyLabels(app);
+        var name = app.id().taskName().replace('.', '-');
+        if (name.length() > DNS_LABEL_MAX) {
+            name = name.substring(0, DNS_LABEL_MAX).replaceFirst("-+$", "");
+        }
+        return Stream.of(
+                        Stream.of("DNS name '" + name + "'"),
+                        hosts(app).map(host -> "host name '" + host + "'"),
+                        labels.served()
+                                .map(labels::servicePort)
+                                .filter(port -> port != 0)
+                                .mapToObj(port -> "service port " + port))
+                .flatMap(Function.identity());
+    }
+}

@@ -1,0 +1,160 @@
+package io.moorage.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.testkit.SchedulerHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiscoveryTest {
+    private static final String WEB =
+            "{'id':'/shop/web','cmd':'run','cpus':0.1,'labels':{'HAPROXY_0_VHOST':'Shop.test, www.test','a.b':'c'},'portDefinitions':[{'port':10100,'name':'http'},{'port':10101,'name':'metrics'}],'healthChecks':[{'protocol':'MESOS_TCP'}]}";
+
+    private final SchedulerHost host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+    private String cursor = "";
+    private TaskId task;
+
+    @BeforeEach
+    void start() {
+        host.addAgent("a1", 4);
+        assertThat(host.request("POST", "/v2/apps", WEB).status()).isEqualTo(201);
+        host.offer();
+        task = host.live().getFirst().info().taskId();
+        health(true);
+    }
+
+    @Test
+    void shouldListOnlyHealthyInstancesAndOnlyChanges() {
+        var port = poll("").at("/services/0/ports/0");
+        assertThat(port.path("hosts")).map(JsonNode::asText).containsExactly("shop.test", "www.test");
+        assertThat(port.at("/backends/0/port")).isEqualTo(host.get("/v2/tasks").at("/tasks/0/ports/0"));
+        assertThat(poll("").path("services")).isEmpty();
+
+        health(false);
+        assertThat(poll("").at("/services/0/tasks")).hasToString("[]");
+
+        host.request("DELETE", "/v2/apps/shop/web", "");
+        assertThat(poll("").path("ids")).hasToString("[]");
+    }
+
+    @Test
+    void shouldKeepAnOldInstancesPortsApartWhenAnUpdateReordersThem() {
+        var http = poll("").at("/services/0/ports/0/backends");
+
+        host.request(
+                "PUT",
+                "/v2/apps/shop/web",
+                "{'portDefinitions':[{'port':10101,'name':'metrics'},{'port':10100,'name':'http'}]}");
+
+        assertThat(poll("").at("/services/0/ports/1/backends")).hasSize(1).isEqualTo(http);
+    }
+
+    @Test
+    void shouldKillOnlyAfterTheProxyReleasesTheInstanceEvenAcrossAFailover() {
+        host.request("PUT", "/v2/discovery/proxies/p", "");
+        var key = poll("").at("/services/0/ports/0/backends/0/key").asText();
+        poll("");
+
+        host.request("PUT", "/v2/apps/shop/web", "{'instances':0}");
+        poll("");
+        poll(key);
+        host.restart();
+        host.advance(Duration.ofSeconds(5));
+        poll(key);
+        poll(key);
+        assertThat(host.takeCalls()).noneMatch(SchedulerCall.Kill.class::isInstance);
+
+        poll("");
+        assertThat(host.takeCalls()).anyMatch(SchedulerCall.Kill.class::isInstance);
+    }
+
+    @Test
+    void shouldStopWaitingForASilentProxy() {
+        host.request("PUT", "/v2/discovery/proxies/p", "");
+        host.request("DELETE", "/v2/apps/shop/web", "");
+        host.advance(Duration.ofSeconds(25));
+        assertThat(host.takeCalls()).noneMatch(SchedulerCall.Kill.class::isInstance);
+
+        host.advance(Duration.ofSeconds(10));
+
+        assertThat(host.takeCalls()).anyMatch(SchedulerCall.Kill.class::isInstance);
+        assertThat(poll("").path("registered").asBoolean()).isFalse();
+    }
+
+    @Test
+    void shouldHideOtherRolesFromATenantAndNotWaitForItsProxy() {
+        actAsTenant(List.of());
+        host.request("PUT", "/v2/discovery/proxies/p", "");
+        assertThat(poll("all").toString()).doesNotContain("shop");
+        assertThat(host.get("/v2/discovery/prometheus")).isEmpty();
+
+        host.actAs(Requester.UNRESTRICTED);
+        host.request("DELETE", "/v2/apps/shop/web", "");
+
+        assertThat(host.takeCalls()).anyMatch(SchedulerCall.Kill.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "own, a.red.test, 0, 201, /own",
+        "own, ared.test, 0, 403, proxy_hosts",
+        "own, SHOP.test, 0, 409, host name",
+        "own, '', 10100, 409, service port",
+        "web-shop, '', 0, 409, DNS name"
+    })
+    void shouldKeepATenantFromTakingAnotherAddress(String id, String name, int port, int status, String text) {
+        actAsTenant(List.of("*.red.test", "shop.test"));
+
+        var response = host.request(
+                "POST",
+                "/v2/apps",
+                "{'id':'%s','cmd':'run','labels':{'HAPROXY_0_VHOST':'%s'},'ports':[%d]}".formatted(id, name, port));
+
+        assertThat(response.body().toUtf8()).contains(text);
+        assertThat(response.status()).isEqualTo(status);
+    }
+
+    @Test
+    void shouldListPrometheusTargetsByPortName() {
+        var groups = host.get("/v2/discovery/prometheus?port=metrics");
+
+        assertThat(groups).hasSize(1);
+        assertThat(groups.at("/0/targets/0").asText())
+                .endsWith(":" + host.get("/v2/tasks").at("/tasks/0/ports/1"));
+        assertThat(groups.at("/0/labels/__meta_marathon_app_label_a_b").asText())
+                .isEqualTo("c");
+        health(false);
+        assertThat(host.get("/v2/discovery/prometheus")).isEmpty();
+        assertThat(host.get("/v2/discovery/prometheus?unhealthy=true")).hasSize(2);
+    }
+
+    private void actAsTenant(List<String> hosts) {
+        var red = new Role("red");
+        var rules = new LaunchRules(Optional.empty(), false, true, Map.of("proxy_hosts", hosts));
+        host.actAs(Requester.of(List.of(red), new LaunchPolicy(Map.of(red, rules), Optional.empty(), false)));
+    }
+
+    private void health(boolean healthy) {
+        host.update(task, TaskState.TASK_RUNNING, Optional.of(healthy), Optional.empty());
+    }
+
+    private JsonNode poll(String busy) {
+        var page = host.get("/v2/discovery?proxy=p&cursor=" + cursor + "&busy=" + busy);
+        cursor = page.path("cursor").asText();
+        return page;
+    }
+}
