@@ -68,9 +68,12 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
 
     @Override
     protected void on(Turn turn, SchedulerEvent event) {
+        if (events.take(turn, event)) {
+            return;
+        }
         if (event instanceof SchedulerEvent.TimerFired timer && timer.name().equals(Autoscaler.TIMER)) {
             autoscaler.timerFired(turn);
-        } else if (!events.take(turn, event)) {
+        } else {
             engine.on(turn, event);
         }
     }
@@ -82,8 +85,8 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
 
     @Override
     protected void onIoEvent(Turn turn, IoEvent event) {
-        autoscaler.on(turn, event);
         events.take(turn, event);
+        autoscaler.on(turn, event);
     }
 
     @Override

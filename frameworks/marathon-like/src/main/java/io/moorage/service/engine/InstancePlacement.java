@@ -28,11 +28,13 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     private final ServiceState state;
     private final Turn turn;
+    private final RoundLimit limit;
     private final ResidentPlacement residents;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, Candidate> candidates = new HashMap<>();
 
-    InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, Turn turn, List<Offer> given) {
+    InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, RoundLimit limit, Turn turn, List<Offer> given) {
+        this.limit = limit;
         this.state = state;
         this.turn = turn;
         residents = new ResidentPlacement(state, turn);
@@ -41,6 +43,11 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     void run(List<Launchable<AppId>> wanted) {
         round.run(wanted);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return limit.hasRoom();
     }
 
     @Override
@@ -125,6 +132,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 InstanceDetails.staged(app.definition(), AppId.instanceOf(taskId.value()), turn.now()),
                 Serving.of(app.definition()));
         state.put(instance);
+        limit.countLaunch();
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));
         return instance;

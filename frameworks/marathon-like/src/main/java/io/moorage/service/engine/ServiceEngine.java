@@ -53,6 +53,7 @@ public final class ServiceEngine {
         if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
             state.apps().stream().filter(app -> app.definition().resident()).forEach(app -> state.touch(app.id()));
         }
+        planner.roundLimit().observe(event);
         dispatcher.on(turn, event);
     }
 

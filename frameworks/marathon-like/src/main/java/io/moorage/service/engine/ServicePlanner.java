@@ -37,6 +37,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final LaunchQueue<AppId> queue;
     private final OfferLedgers<AppId> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
+    private final RoundLimit roundLimit = new RoundLimit();
     private final WakeTimer timer = new WakeTimer();
     private final Alarms<AppId> reviews = new Alarms<>();
     private final Evacuations agents;
@@ -100,12 +101,16 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
-        new InstancePlacement(state, ledgers, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
+        new InstancePlacement(state, ledgers, roundLimit, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
     }
 
     /** How many instances each waiting app may launch. */
     SortedMap<AppId, Integer> waiting() {
         return new TreeMap<>(queue.counts());
+    }
+
+    RoundLimit roundLimit() {
+        return roundLimit;
     }
 
     int waiting(AppId id) {

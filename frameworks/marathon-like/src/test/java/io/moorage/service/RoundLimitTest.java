@@ -1,0 +1,22 @@
+package io.moorage.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.testkit.SchedulerHost;
+import org.junit.jupiter.api.Test;
+
+class RoundLimitTest {
+    @Test
+    void shouldLaunchInSmallerRoundsAfterOffersWereTakenBack() {
+        var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+        host.addAgent("a", 100);
+        host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':300}");
+        host.voidNextOffers();
+        host.offer();
+
+        host.offer();
+        assertThat(host.live()).hasSize(100);
+        host.offer();
+        assertThat(host.live()).hasSize(250);
+    }
+}
