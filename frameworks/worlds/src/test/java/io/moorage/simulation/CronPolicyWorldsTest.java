@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
-import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -117,13 +116,19 @@ class CronPolicyWorldsTest {
     /** Samples the agents' processes from now on. */
     private void observe(SimCluster cluster, CronWatch watch) {
         watch.look();
-        var tasks = cluster.agents().stream()
+        var running = cluster.agents().stream()
                 .flatMap(agent -> agent.host().running().stream())
-                .map(ContainerConfig::task)
                 .toList();
-        tasks.forEach(task -> rounds.put(
-                task.taskId().value(), task.command().environment().getOrDefault("MOORAGE_ROOT_RUN_TIME", "")));
-        assertThat(tasks.stream().map(TaskInfo::name).filter(Set.of("all", "latest", "past")::contains))
+        running.stream()
+                .map(ContainerConfig::task)
+                .forEach(task -> rounds.put(
+                        task.taskId().value(), task.command().environment().getOrDefault("MOORAGE_ROOT_RUN_TIME", "")));
+        // After a teardown, cron subscribes as a new framework while the old one's tasks are still being killed.
+        assertThat(running.stream()
+                        .filter(config -> Set.of("all", "latest", "past")
+                                .contains(config.task().name()))
+                        .map(config ->
+                                Map.entry(config.frameworkId(), config.task().name())))
                 .as("runs that must not overlap, at %s", cluster.world().now())
                 .doesNotHaveDuplicates();
         cluster.world().after(Duration.ofSeconds(1), () -> observe(cluster, watch));
