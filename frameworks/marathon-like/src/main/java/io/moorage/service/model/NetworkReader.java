@@ -21,6 +21,7 @@ final class NetworkReader {
 
     static Networking read(Cursor app, Mode mode) {
         boolean require = app.bool("requirePorts", false) && mode == Mode.HOST;
+
         var ports = switch (mode) {
             case HOST -> readDefinitions(app);
             case BRIDGE -> padMappings(app, readMappings(app, 0));
@@ -28,6 +29,20 @@ final class NetworkReader {
         };
         checkUnique(app, mode == Mode.HOST ? "portDefinitions" : "container/portMappings", mode, ports);
         return new Networking(mode, ports, require);
+    }
+
+    /** The runtimes map host ports into the first network, so a port that asks for another is rejected. */
+    static void checkNetworkNames(Cursor service, List<Cursor> ports) {
+        var first = service.node().at("/networks/0/name").asText();
+        for (var port : ports) {
+            var names = port.texts("networkNames", AppLimits.PORTS_MAX, AppLimits.NAME_LENGTH_MAX);
+            if (!first.isEmpty() && port.has("hostPort") && !names.stream().allMatch(first::equals)) {
+                port.invalidAt(
+                        "networkNames",
+                        "Host ports are mapped into the first network only, which is '%s'. Reorder 'networks'.",
+                        Cursor.shorten(first));
+            }
+        }
     }
 
     private static List<Port> readDefinitions(Cursor app) {
@@ -58,7 +73,9 @@ final class NetworkReader {
         if (container.isEmpty() || !container.get().has("portMappings")) {
             return List.of(new Port(0, defaultHostPort, 0, "tcp", Optional.of(DEFAULT_NAME), new TreeMap<>()));
         }
-        return container.get().objects("portMappings", AppLimits.PORTS_MAX).stream()
+        var mappings = container.get().objects("portMappings", AppLimits.PORTS_MAX);
+        checkNetworkNames(app, mappings);
+        return mappings.stream()
                 .map(entry -> new Port(
                         entry.integer("containerPort", 0, 0, AppLimits.PORT_MAX),
                         entry.integer("hostPort", defaultHostPort, 0, AppLimits.PORT_MAX),

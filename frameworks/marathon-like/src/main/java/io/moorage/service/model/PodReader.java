@@ -49,6 +49,10 @@ public final class PodReader {
 
     private Optional<AppDefinition> read(Optional<AppId> id) {
         checkWhole();
+        containers
+                .values()
+                .forEach(container ->
+                        NetworkReader.checkNetworkNames(pod, container.objects("endpoints", AppLimits.PORTS_MAX)));
         var endpoints = new PodEndpoints(pod, containers.values());
         var members = containers.values().stream()
                 .flatMap(container -> new PodContainerReader(pod, container, endpoints).read(volumes).stream())

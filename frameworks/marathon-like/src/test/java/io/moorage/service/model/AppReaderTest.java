@@ -220,4 +220,13 @@ class AppReaderTest {
         assertThat(read(app.replace("$", "udp")).networking().ports()).hasSize(2);
         assertThat(refuse(app.replace("$", "udp,tcp")).details().get(0).error()).startsWith("Duplicate port 53");
     }
+
+    @Test
+    void shouldRejectAHostPortOnAnyNetworkButTheFirst() {
+        var app = "{'id':'a','cmd':'x','networks':[{'name':'front'},{'name':'back'}],"
+                + "'container':{'portMappings':[{'hostPort':0,'networkNames':['$']}]}}";
+
+        assertThat(read(app.replace("$", "front")).networking().ports()).hasSize(1);
+        assertThat(refuse(app.replace("$", "back")).details().get(0).error()).contains("first network", "'front'");
+    }
 }
