@@ -15,6 +15,7 @@ TABLE
   [ -n "$full$pattern" ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
+redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
 vm         | is_x86_64        | -                  | -             | an x86-64 host (the guest runs this host's Java)
@@ -66,6 +67,7 @@ browser_is_there() { command -v chromium >/dev/null || command -v chromium-brows
 
 registry_there() { command -v docker-registry >/dev/null; }
 
+redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
 shellcheck_there() { command -v shellcheck >/dev/null; }
 
 started_docker=
@@ -115,7 +117,8 @@ stop_docker() {
 
 # Meets one requirement of the table, or else adds its tag to left_out and the cause to reasons.
 meet_need() {
-  local tag=$1 check=$2 packages=$3 start=$4 purpose=$5 tests why
+  local tag=$1 check=$2 packages=$3 start=$4 purpose=$5 tests why had_redis
+  had_redis=$(command -v redis-server || true)
   case ",$left_out," in *",$tag,"*) return ;; esac
   tests=$(selected_files_with_tag "$tag" | wc -l | tr -d ' ')
   if [ "$tests" = 0 ] || "$check"; then return; fi
@@ -130,6 +133,9 @@ meet_need() {
       if "$check"; then
         # The package started its service by itself.
         if [ "$check" = docker_answers ]; then stop_docker_service=yes; fi
+        if [ "$check" = redis_there ] && [ -z "$had_redis" ]; then
+          { systemctl disable --now redis-server || service redis-server stop; } >/dev/null 2>&1 || true
+        fi
         # Debian's registry service listens on every address. The tests start their own on loopback.
         if [ "$check" = registry_there ]; then
           { systemctl disable --now docker-registry || service docker-registry stop; } >/dev/null 2>&1 || true

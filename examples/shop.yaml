@@ -1,0 +1,66 @@
+# Redis on a persistent volume, and a web app that counts its visits there. Both listen on loopback only.
+# On Debian: apt-get install redis-server bind9-dnsutils python3
+#
+#   moor up --detach --dns 127.0.0.1:8053
+#   head -c 18 /dev/urandom | base64 | moor secret set redis-password --role shop
+#   moor run examples/shop.yaml
+id: /shop
+apps:
+  - id: redis
+    role: shop
+    cpus: 0.1
+    mem: 64
+    # Standard input keeps the password out of the process list.
+    # A process title would overwrite the environment from which the health check gets it.
+    cmd: |
+      exec redis-server - <<END
+      bind 127.0.0.1
+      port $PORT0
+      requirepass "$REDISCLI_AUTH"
+      dir data
+      appendonly yes
+      set-proc-title no
+      maxmemory 32mb
+      END
+    container:
+      volumes:
+        - {containerPath: data, mode: RW, persistent: {size: 128}}
+    secrets:
+      password: {source: redis-password}
+    env:
+      REDISCLI_AUTH: {secret: password}
+    healthChecks:
+      - protocol: COMMAND
+        command: {value: redis-cli -p $PORT0 ping | grep -q PONG}
+        delaySeconds: 1
+        intervalSeconds: 2
+
+  - id: web
+    role: shop
+    dependencies: [/shop/redis]
+    cpus: 0.1
+    mem: 128
+    cmd: |
+      exec python3 - <<'END'
+      import http.server, os, subprocess
+
+      def run(command):
+          return subprocess.check_output(command, shell=True, text=True).split()
+
+      class Counter(http.server.BaseHTTPRequestHandler):
+          def do_GET(self):
+              port = int(run("dig @127.0.0.1 -p $DNS_PORT +short SRV _redis-shop._tcp.marathon.mesos")[2])
+              visits = int(run(f"redis-cli -p {port} incr visits")[0])
+              self.send_response(200)
+              self.end_headers()
+              self.wfile.write(f"Visit {visits}\n".encode())
+
+      http.server.HTTPServer(("127.0.0.1", int(os.environ["PORT0"])), Counter).serve_forever()
+      END
+    secrets:
+      password: {source: redis-password}
+    env:
+      REDISCLI_AUTH: {secret: password}
+      DNS_PORT: "8053"
+    healthChecks:
+      - {protocol: MESOS_TCP, portIndex: 0, delaySeconds: 1, intervalSeconds: 2}
