@@ -105,6 +105,14 @@ class RunEndToEndTest {
     }
 
     @Test
+    void shouldNameTheAppThatStallsAnOrderedDeployment() throws IOException {
+        var result = run("[{id: base, cmd: x, instances: 0}, {id: huge, cmd: x, cpus: 9999, dependencies: [base]}]");
+
+        assertThat(result.errors()).contains("'/huge' cannot be placed");
+        assertThat(up.terminal().run("rm", "huge").errors()).isEmpty();
+    }
+
+    @Test
     void shouldDeployAGroupInOrderAndWaitForPromotion() throws IOException {
         var group =
                 "{id: shop, groups: [{id: front, dependencies: [../db], apps: [{id: web, %1$s}]}], apps: [{id: db, %1$s, upgradeStrategy: {canaries: 1, minHealthySeconds: 0}}]}";

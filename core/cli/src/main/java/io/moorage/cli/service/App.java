@@ -93,4 +93,10 @@ public record App(JsonNode json) {
                         .map(command -> "%s is %s. Continue with 'moor %s %s', or undo with 'moor rollback %s'."
                                 .formatted(id(), open.summary(), command, id(), id())));
     }
+
+    /** Returns whether the app's own part of a deployment is done, while other apps keep the deployment open. */
+    boolean ownStepDone() {
+        return explanation().deployment().filter(AppDeployment::reachedGoal).isPresent()
+                && tasks().size() == instances();
+    }
 }

@@ -39,4 +39,10 @@ public record AppDeployment(JsonNode json) {
                                 json.path("goal").asInt(),
                                 json.path("canary").asBoolean() ? "canaries" : "instances");
     }
+
+    boolean reachedGoal() {
+        return step() <= json.path("currentStep").asInt()
+                && !json.path("canary").asBoolean()
+                && json.path("available").asInt() >= json.path("goal").asInt();
+    }
 }

@@ -93,15 +93,17 @@ public final class Following implements AutoCloseable {
             }
             deployed = deployed.isEmpty() ? app.version() : deployed;
             checkDeployment(app, deployed);
+            // 'moor run' follows the other apps next, and reports their failures under their own IDs.
+            boolean settled = app.settled() || (!version.isEmpty() && app.ownStepDone());
             if (app.onHold().isPresent()
-                    || (app.settled()
+                    || (settled
                             && app.explanation().shortestUptime().orElse(watch).compareTo(watch) >= 0)) {
                 return app;
             }
             if (exitsSeen >= EXITS_MAX) {
                 throw keepsFailing(app);
             }
-            if (!app.settled() && System.nanoTime() - changedAt > patience.toNanos()) {
+            if (!settled && System.nanoTime() - changedAt > patience.toNanos()) {
                 throw stuck(app, patience);
             }
             awaitNews();
