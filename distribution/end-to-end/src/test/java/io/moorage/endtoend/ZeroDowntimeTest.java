@@ -78,7 +78,7 @@ class ZeroDowntimeTest {
         var app = Json.object();
         app.putObject("container").put("type", "DOCKER").putObject("docker").put("image", image);
         try {
-            run("docker", app);
+            run("auto", app);
         } finally {
             killProcesses();
             docker.listContainersCmd()
@@ -296,7 +296,7 @@ class ZeroDowntimeTest {
 
     private void await(String what, Supplier<Boolean> condition) {
         Patience.await(
-                Patience.USUAL.multipliedBy(2),
+                Patience.LONG,
                 what,
                 () -> Optional.of(condition.get()).filter(Boolean::booleanValue),
                 () -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")));

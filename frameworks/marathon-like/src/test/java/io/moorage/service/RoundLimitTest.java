@@ -3,6 +3,7 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.testkit.SchedulerHost;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RoundLimitTest {
@@ -13,6 +14,7 @@ class RoundLimitTest {
         host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':300}");
         host.voidNextOffers();
         host.offer();
+        host.advance(Duration.ofSeconds(10)); // Reviving offers is rate-limited.
 
         host.offer();
         assertThat(host.live()).hasSize(100);
