@@ -44,6 +44,8 @@ final class MemberConfig {
             Map.entry("hazelcast.max.join.seconds", "20"),
             Map.entry("hazelcast.mastership.claim.timeout.seconds", "10"),
             Map.entry("hazelcast.invocation.retry.pause.millis", "100"),
+            // A partition rejects writes while it migrates, by default for five minutes if the request is lost.
+            Map.entry("hazelcast.partition.migration.timeout", "15"),
             // Two structures do not need 271 partitions; every member must have the same number.
             Map.entry("hazelcast.partition.count", "31"),
             Map.entry("hazelcast.operation.thread.count", "2"),

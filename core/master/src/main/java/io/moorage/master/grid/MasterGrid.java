@@ -3,6 +3,7 @@ package io.moorage.master.grid;
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.Attachment;
+import io.moorage.grid.Copy;
 import io.moorage.grid.FollowerCopy;
 import io.moorage.grid.GridMember;
 import io.moorage.grid.GridPort.Read;
@@ -61,6 +62,7 @@ public final class MasterGrid implements AutoCloseable {
     private @Nullable Handed newest;
     private @Nullable FollowerCopy follower;
     private long followedTerm;
+    private final StallDetector stalls = new StallDetector();
     private Duration retry = RETRY_MIN;
     private final AtomicLong failures = new AtomicLong();
     /** Who waits for entries; a member that ends answers no more. */
@@ -111,6 +113,10 @@ public final class MasterGrid implements AutoCloseable {
             newest = null;
             followedTerm = term;
             copy.follow(term);
+        } else if (stalls.stalled(behind, copy.copy().map(Copy::sequence).orElse(0L))) {
+            // Hazelcast can get stuck in a migration, which ends when a member that takes part in it leaves.
+            LOG.warn("The copy of the leader's state is not advancing; rejoining the grid.");
+            restart();
         } else if (behind) {
             copy.behind();
         }
