@@ -53,6 +53,7 @@ class ResidentAppsTest {
             {'cpus':2}                                    | /cpus
             {'role':'other'}                              | /role
             {'instances':1001}                            | /instances
+            {'autoscale':{'maxInstances':1001,'cpuPercent':50}} | /autoscale/maxInstances
             {'unreachableStrategy':{}}                    | /unreachableStrategy
             {'upgradeStrategy':{'maximumOverCapacity':1}} | /upgradeStrategy/maximumOverCapacity
             {'upgradeStrategy':{'canaries':1}}            | /upgradeStrategy/canaries

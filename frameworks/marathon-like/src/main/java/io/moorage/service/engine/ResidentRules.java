@@ -3,6 +3,7 @@ package io.moorage.service.engine;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.Refusal;
 import io.moorage.workload.volume.PersistentVolumes;
 import java.util.Map;
@@ -49,14 +50,21 @@ final class ResidentRules {
         if (app.roles().role().equals(Role.DEFAULT)) {
             return Optional.of(Refusal.invalidObject("/role", "Persistent volumes need a role other than '*'."));
         }
+        if (app.autoscale().map(Autoscale::maxInstances).orElse(0) > INSTANCES_MAX) {
+            return tooMany("/autoscale/maxInstances");
+        }
         if (app.instances() > INSTANCES_MAX) {
-            return Optional.of(Refusal.invalidObject(
-                    "/instances", "Must be at most %d with persistent volumes.".formatted(INSTANCES_MAX)));
+            return tooMany("/instances");
         }
         return FIXED.entrySet().stream()
                 .filter(field ->
                         !field.getValue().apply(before).equals(field.getValue().apply(app)))
                 .findFirst()
                 .map(field -> Refusal.invalidObject(field.getKey(), "Cannot be changed with persistent volumes."));
+    }
+
+    private static Optional<Refusal> tooMany(String path) {
+        return Optional.of(
+                Refusal.invalidObject(path, "Must be at most %d with persistent volumes.".formatted(INSTANCES_MAX)));
     }
 }
