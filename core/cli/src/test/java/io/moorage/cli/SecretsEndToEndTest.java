@@ -143,6 +143,7 @@ class SecretsEndToEndTest {
         assertThat(moor("secret", "list")).containsPattern("db/pw +red");
         launchWithInlineSecrets();
         await(() -> proofs() == 4);
+        assertThat(files().toString()).contains("a/keeper/");
         assertNoLeak();
 
         // and the files outlive the agent, but not the task
@@ -226,8 +227,7 @@ class SecretsEndToEndTest {
                 .doesNotContain(Files.readString(home.resolve("m/secret")).strip());
         requestEverything();
         assertThat(seen).contains("db/pw").doesNotContain(needles);
-        assertThat(files().toString())
-                .contains("m/registry/", "audit.log", "a/journal/", "a/keeper/", "master.log", "agent.log");
+        assertThat(files().toString()).contains("m/registry/", "audit.log", "a/journal/", "master.log", "agent.log");
         for (var file : files()) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 assertThat(needles).as("%s", file).noneMatch(Files.readString(file, ISO_8859_1)::contains);
