@@ -21,7 +21,7 @@ plain_page() {
 
 is_up_to_date() {
   [ -f "$stamp" ] && [ -f "$out/files.txt" ] &&
-    [ -z "$(find src/main package.json package-lock.json -newer "$stamp" -print | head -n 1)" ]
+    [ -z "$(find src/main package.json package-lock.json ! -name schema.d.ts -newer "$stamp" -print | head -n 1)" ]
 }
 
 if [ -z "${MOOR_CHECK_TYPES:-}" ] && is_up_to_date; then exit 0; fi
@@ -39,7 +39,7 @@ if ! cmp -s package-lock.json node_modules/.moorage-lock; then
 fi
 
 : >"$stamp.new"
-if [ -n "${MOOR_CHECK_TYPES:-}" ]; then node node_modules/typescript/bin/tsc --noEmit -p src/main/web; fi
+if [ -n "${MOOR_CHECK_TYPES:-}" ]; then npm run --silent check; fi
 rm -rf "$out"
 node src/main/build/bundle.mjs "$out"
 mv "$stamp.new" "$stamp"

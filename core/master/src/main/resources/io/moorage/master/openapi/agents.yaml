@@ -1,0 +1,120 @@
+paths:
+  /agents:
+    get:
+      operationId: listAgents
+      summary: List the agents
+      parameters:
+        - {$ref: '#/components/parameters/Partial'}
+      responses:
+        '200':
+          description: The agents.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AgentList'}}}
+  /agents/{agentId}:
+    parameters:
+      - {name: agentId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getAgent
+      summary: Get an agent
+      parameters:
+        - {$ref: '#/components/parameters/Partial'}
+      responses:
+        '200':
+          description: The agent.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AgentStatus'}}}
+  /agents/{agentId}/drain:
+    parameters:
+      - {name: agentId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: drainAgent
+      summary: Move all tasks off an agent
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DrainRequest'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+  /agents/{agentId}/deactivate:
+    parameters:
+      - {name: agentId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: deactivateAgent
+      summary: Stop offering an agent's resources
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+  /agents/{agentId}/reactivate:
+    parameters:
+      - {name: agentId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: reactivateAgent
+      summary: Offer an agent's resources again
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+  /agents/{agentId}/gone:
+    parameters:
+      - {name: agentId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: markAgentGone
+      summary: Declare that an agent will never return
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+components:
+  schemas:
+    AgentIdentity:
+      description: The fields that /agents and /state have in common.
+      type: object
+      required: [id, hostname, standing, since, connected]
+      properties:
+        id: {type: string}
+        hostname: {type: string}
+        standing: {type: string, enum: [ADMITTED, UNREACHABLE, DOWN, GONE]}
+        since: {type: string, format: date-time}
+        connected: {type: boolean}
+        whyNotOffered: {type: string}
+        deactivatedAt: {type: string, format: date-time}
+        maintenance: {$ref: '#/components/schemas/Unavailability'}
+        runtimes:
+          type: array
+          items:
+            type: object
+            required: [name, available, warning]
+            properties:
+              name: {type: string}
+              available: {type: boolean}
+              warning: {type: string}
+        plugins: {type: array, items: {$ref: '#/components/schemas/AgentPlugin'}}
+        resourcesByKind: {$ref: '#/components/schemas/MesosResources'}
+    AgentList:
+      type: object
+      required: [agents]
+      properties:
+        agents: {type: array, items: {$ref: '#/components/schemas/AgentStatus'}}
+    AgentStatus:
+      allOf:
+        - {$ref: '#/components/schemas/AgentIdentity'}
+        - type: object
+          required: [tasks]
+          properties:
+            tasks: {type: integer}
+            drain: {$ref: '#/components/schemas/Drain'}
+            customResources:
+              type: array
+              items:
+                type: object
+                required: [name, total, used]
+                properties:
+                  name: {type: string}
+                  total: {type: number}
+                  used: {type: number}
+    Drain:
+      type: object
+      required: [state, since, markGone]
+      properties:
+        state: {type: string, enum: [DRAINING, DRAINED]}
+        since: {type: string, format: date-time}
+        markGone: {type: boolean}
+        maxGracePeriodSeconds: {type: number}
+        movingUntil: {type: string, format: date-time}
+        waitsFor: {type: string}
+    DrainRequest:
+      type: object
+      properties:
+        maxGracePeriodSeconds: {type: number}
+        markGone: {type: boolean}
+        deadlineSeconds: {type: number, description: How long services may take to move. The default is 300.}

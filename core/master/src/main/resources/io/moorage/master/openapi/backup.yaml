@@ -1,0 +1,88 @@
+paths:
+  /backup:
+    post:
+      operationId: createBackup
+      summary: Download a backup
+      parameters:
+        - {$ref: '#/components/parameters/Partial'}
+      responses:
+        '200': {description: The backup file., content: {application/octet-stream: {}}}
+  /restore:
+    get:
+      operationId: getRestoreStatus
+      summary: Check whether a restore is waiting for confirmation
+      responses:
+        '200':
+          description: The status.
+          content: {application/json: {schema: {$ref: '#/components/schemas/RestoreStatus'}}}
+  /restore/report:
+    post:
+      operationId: getRestoreReport
+      summary: Compare a restored cluster with its backup
+      responses:
+        '200':
+          description: The differences.
+          content: {application/json: {schema: {$ref: '#/components/schemas/RestoreReport'}}}
+  /restore/allow-edits:
+    post:
+      operationId: allowRestoreEdits
+      summary: Allow changes to definitions before the confirmation
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+  /restore/confirm:
+    post:
+      operationId: confirmRestore
+      summary: Confirm a restore
+      parameters:
+        - {name: code, in: query, description: The code of the reviewed report., schema: {type: string}}
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+components:
+  schemas:
+    RestoreStatus:
+      type: object
+      required: [held]
+      properties:
+        held: {type: boolean}
+        restoredAt: {type: string, format: date-time}
+        backupTakenAt: {type: string, format: date-time}
+        editsAllowed: {type: boolean}
+    RestoreReport:
+      allOf:
+        - {$ref: '#/components/schemas/RestoreStatus'}
+        - type: object
+          properties:
+            code: {type: string}
+            connectedAgents: {type: integer}
+            missingAgents: {type: array, items: {$ref: '#/components/schemas/RestoredAgent'}}
+            differences:
+              type: array
+              items:
+                allOf:
+                  - {$ref: '#/components/schemas/RestoredAgent'}
+                  - {type: object, required: [description], properties: {description: {type: string}}}
+            newerTasks: {type: array, items: {$ref: '#/components/schemas/RestoredTask'}}
+            pendingKills: {type: array, items: {$ref: '#/components/schemas/RestoredTask'}}
+            missingFrameworks:
+              type: array
+              items:
+                type: object
+                required: [frameworkId, name]
+                properties:
+                  frameworkId: {type: string}
+                  name: {type: string}
+    RestoredAgent:
+      type: object
+      required: [agentId, hostname]
+      properties:
+        agentId: {type: string}
+        hostname: {type: string}
+    RestoredTask:
+      allOf:
+        - {$ref: '#/components/schemas/RestoredAgent'}
+        - type: object
+          required: [frameworkId, taskId, name]
+          properties:
+            frameworkId: {type: string}
+            taskId: {type: string}
+            name: {type: string}

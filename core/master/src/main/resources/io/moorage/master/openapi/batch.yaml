@@ -1,0 +1,236 @@
+paths:
+  /batch:
+    get:
+      operationId: listBatches
+      summary: List the batch jobs and workflows
+      responses:
+        '200': {description: The jobs., content: {application/json: {schema: {$ref: '#/components/schemas/BatchList'}}}}
+    post:
+      operationId: submitBatch
+      summary: Submit a batch job or workflow
+      parameters:
+        - {name: dryRun, in: query, description: Only validates the definition., schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/BatchDefinition'}}}
+      responses:
+        '200':
+          description: The definition is valid (dry run).
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
+        '201':
+          description: The job was created.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
+  /batch/{batchId}:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getBatch
+      summary: Get a job's progress and definition
+      responses:
+        '200': {description: The job., content: {application/json: {schema: {$ref: '#/components/schemas/WholeBatch'}}}}
+    delete:
+      operationId: cancelBatch
+      summary: Kill a job's tasks and delete the job
+      responses:
+        '200':
+          description: The job is being removed.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, state]
+                properties:
+                  id: {type: string}
+                  state: {type: string, enum: [removing]}
+  /batch/{batchId}/results:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: listBatchResults
+      summary: List the results of a job's tasks
+      parameters:
+        - {name: state, in: query, schema: {$ref: '#/components/schemas/ResultState'}}
+        - {name: from, in: query, description: The `next` of the previous page., schema: {type: integer}}
+        - {name: limit, in: query, description: Up to 10000. The default is 1000., schema: {type: integer}}
+      responses:
+        '200':
+          description: One page of results.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ResultList'}}}
+  /batch/{batchId}/retry:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: retryBatch
+      summary: Run tasks again; by default, those that failed
+      requestBody:
+        content:
+          application/json:
+            schema:
+              oneOf:
+                - {type: object, required: [failed], properties: {failed: {type: boolean}}}
+                - type: object
+                  required: [indices]
+                  properties:
+                    indices: {type: string, description: A range such as 3-9.}
+                - type: object
+                  required: [from]
+                  properties:
+                    from: {type: string, description: A step of a workflow.}
+      responses:
+        '200':
+          description: The number of queued tasks.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, retried]
+                properties:
+                  id: {type: string}
+                  retried: {type: integer}
+components:
+  schemas:
+    BatchList:
+      type: object
+      required: [frameworkId, jobs]
+      properties:
+        frameworkId: {type: [string, 'null']}
+        jobs: {type: array, items: {$ref: '#/components/schemas/Batch'}}
+        unreadableRecords: {$ref: '#/components/schemas/Labels'}
+    BatchProgress:
+      type: object
+      required: [id, state, tasks, waiting, live, succeeded, failed, outcomes, createdAt]
+      properties:
+        id: {type: string}
+        state: {type: string, enum: [waiting, running, succeeded, failed, skipped, removing]}
+        tasks: {type: integer}
+        waiting: {type: integer}
+        live: {type: integer}
+        succeeded: {type: integer}
+        failed: {type: integer}
+        skipped: {type: integer}
+        outcomes: {type: object, additionalProperties: {type: integer}, description: Failed tasks by cause.}
+        createdAt: {type: string, format: date-time}
+        endedAt: {type: string, format: date-time}
+        tasksPerSecond: {type: number}
+        secondsLeft: {type: number}
+        workflow: {type: string, description: The workflow that this job is a step of.}
+    StepLinks:
+      description: A step's position in its workflow.
+      type: object
+      properties:
+        name: {type: string}
+        after: {type: array, items: {type: string}}
+        afterFailure: {type: array, items: {type: string}}
+        afterAlways: {type: array, items: {type: string}}
+        inputs: {type: array, items: {type: string}}
+        outputs: {type: array, items: {type: string}}
+    Batch:
+      description: A job, a workflow (which has `steps`), or one step.
+      allOf:
+        - {$ref: '#/components/schemas/BatchProgress'}
+        - {$ref: '#/components/schemas/StepLinks'}
+        - {type: object, properties: {steps: {type: array, items: {$ref: '#/components/schemas/BatchStep'}}}}
+    BatchStep:
+      allOf:
+        - {$ref: '#/components/schemas/BatchProgress'}
+        - {$ref: '#/components/schemas/StepLinks'}
+        - {type: object, required: [name], properties: {name: {type: string}}}
+    SubmittedBatch:
+      allOf:
+        - {$ref: '#/components/schemas/Batch'}
+        - type: object
+          required: [definition]
+          properties:
+            definition: {$ref: '#/components/schemas/BatchDefinition'}
+    WholeBatch:
+      allOf:
+        - {$ref: '#/components/schemas/SubmittedBatch'}
+        - type: object
+          required: [frameworkId, why, lastFailures]
+          properties:
+            frameworkId: {type: [string, 'null']}
+            why: {type: array, items: {type: string}, description: Why tasks are waiting.}
+            lastFailures:
+              type: array
+              items:
+                type: object
+                required: [index, taskId, agentId, at, sentence]
+                properties:
+                  index: {type: integer}
+                  taskId: {type: string}
+                  agentId: {type: string}
+                  at: {type: string, format: date-time}
+                  sentence: {type: string}
+    BatchDefinition:
+      allOf:
+        - {$ref: '#/components/schemas/BatchWork'}
+        - type: object
+          required: [id]
+          properties:
+            id: {type: string}
+            role: {type: string}
+            after: {type: array, items: {type: string}}
+            forgetAfterSeconds: {type: number}
+            steps:
+              type: array
+              items: {allOf: [{$ref: '#/components/schemas/BatchWork'}, {$ref: '#/components/schemas/StepLinks'}]}
+    BatchWork:
+      description: See docs/batch.md and docs/task-fields.md.
+      type: object
+      properties:
+        command: {type: string}
+        array: {type: [integer, string], description: A count or a range such as 10-100:5.}
+        tasks: {type: array, items: {type: string}}
+        matrix: {type: object, additionalProperties: {type: array, items: {type: [string, number]}}}
+        gang: {type: boolean}
+        priority: {type: integer}
+        concurrency: {type: integer}
+        timeoutSeconds: {type: number}
+        retry: {type: object, properties: {attempts: {type: integer}, exitCodes: {type: array, items: {type: integer}}}}
+        unreachableTimeoutSeconds: {type: number}
+        retryUnreachable: {type: boolean}
+        cpus: {type: number}
+        mem: {type: number}
+        disk: {type: number}
+        gpus: {type: number}
+        resources: {$ref: '#/components/schemas/Amounts'}
+        user: {type: string}
+        executor: {type: string}
+        env:
+          type: object
+          additionalProperties:
+            oneOf: [{type: string}, {type: object, required: [secret], properties: {secret: {type: string}}}]
+        secrets:
+          type: object
+          additionalProperties: {type: object, required: [source], properties: {source: {type: string}}}
+        constraints: {type: array, items: {type: array, items: {type: string}}}
+        uris: {type: array, items: {type: string}}
+        fetch: {type: array, items: {type: object, additionalProperties: true}}
+        networks: {type: array, items: {type: object, additionalProperties: true}}
+        container: {type: object, additionalProperties: true}
+    ResultList:
+      type: object
+      required: [id, results]
+      properties:
+        id: {type: string}
+        results: {type: array, items: {$ref: '#/components/schemas/Result'}}
+        next: {type: integer}
+    ResultState:
+      type: string
+      enum: [waiting, live, succeeded, failed, skipped]
+    Result:
+      type: object
+      required: [index, state, tries]
+      properties:
+        index: {type: integer}
+        state: {$ref: '#/components/schemas/ResultState'}
+        step: {type: string}
+        parameters:
+          $ref: '#/components/schemas/Labels'
+        exitCode: {type: integer}
+        signal: {type: integer}
+        outcome: {type: string}
+        sentence: {type: string}
+        tries: {type: integer}
+        taskId: {type: string}
+        agentId: {type: string}
