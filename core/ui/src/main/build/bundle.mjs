@@ -1,42 +1,45 @@
-// Bundles script and style, names every file by its content, and lists them in files.txt for the master's class-path lookup.
-import { createHash } from 'node:crypto';
+// Bundles the web UI into content-hashed files with gzip copies, and lists them in files.txt for the master's class-path lookup.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { licenseNotices } from './licenses.mjs';
 
 const WEB = 'src/main/web';
+const PUBLIC_PATH = '/moorage/ui';
 const out = process.argv[2];
-const files = ['index.html', 'plugin-frame.html'];
-mkdirSync(out, { recursive: true });
 
-const { outputFiles } = await build({
-  entryPoints: [join(WEB, 'main.tsx'), join(WEB, 'style.css')],
+const { outputFiles, metafile } = await build({
+  entryPoints: [join(WEB, 'main.tsx'), join(WEB, 'icon.svg')],
+  entryNames: '[name]-[hash]',
+  publicPath: PUBLIC_PATH,
+  loader: { '.svg': 'copy', '.woff2': 'file' },
+  mainFields: ['browser', 'module', 'main'],
   bundle: true,
+  splitting: true,
   minify: true,
+  metafile: true,
   write: false,
   outdir: 'unwritten',
   format: 'esm',
-  target: 'es2021',
-  jsx: 'automatic',
-  jsxImportSource: 'preact',
-  legalComments: 'inline',
+  target: 'es2022',
+  legalComments: 'none', // They are in licenses.txt.
 });
 
-function emit(name, contents) {
-  const dot = name.lastIndexOf('.');
-  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 12);
-  const hashed = `${name.slice(0, dot)}-${hash}${name.slice(dot)}`;
-  writeFileSync(join(out, hashed), contents);
-  files.push(hashed);
-  return hashed;
+const files = new Map();
+let index = readFileSync(join(WEB, 'index.html'), 'utf8');
+for (const { path, contents } of outputFiles) {
+  const name = basename(path);
+  const unhashed = name.replace(/-\w+\./, '.');
+  if (name.endsWith('.css') && unhashed !== 'main.css') continue; // main.css includes the styles of lazy chunks.
+  files.set(name, contents);
+  if (/\.(js|css)$/.test(name)) files.set(`${name}.gz`, gzipSync(contents));
+  index = index.replace(`"${unhashed}"`, `"${PUBLIC_PATH}/${name}"`);
 }
+files.set('index.html', index);
+files.set('plugin-frame.html', readFileSync(join(WEB, 'plugin-frame.html')));
+files.set('licenses.txt', licenseNotices(Object.keys(metafile.inputs)));
 
-let page = readFileSync(join(WEB, 'index.html'), 'utf8');
-for (const file of outputFiles) {
-  const name = file.path.slice(Math.max(file.path.lastIndexOf('/'), file.path.lastIndexOf('\\')) + 1);
-  page = page.replace(`"${name}"`, `"/moorage/ui/${emit(name, file.contents)}"`);
-}
-page = page.replace('"icon.svg"', `"/moorage/ui/${emit('icon.svg', readFileSync(join(WEB, 'icon.svg')))}"`);
-writeFileSync(join(out, 'index.html'), page);
-writeFileSync(join(out, 'plugin-frame.html'), readFileSync(join(WEB, 'plugin-frame.html')));
-writeFileSync(join(out, 'files.txt'), files.join('\n') + '\n');
+mkdirSync(out, { recursive: true });
+files.forEach((contents, name) => writeFileSync(join(out, name), contents));
+writeFileSync(join(out, 'files.txt'), [...files.keys()].join('\n') + '\n');

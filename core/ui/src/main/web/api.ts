@@ -1,5 +1,5 @@
 /** What the master and the service framework answer, as far as the page reads it, and the calls that change something. */
-import { request } from './identity';
+import { request } from './data/identity';
 
 export type Values = Record<string, number | string>;
 

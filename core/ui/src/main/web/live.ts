@@ -1,7 +1,7 @@
 /** What the page knows, kept fresh: the event stream says that something changed, and then all of it is asked for again. */
 import { useEffect, useState } from 'preact/hooks';
-import { asksWho } from './identity';
-import { type Stream, listen } from './stream';
+import { signInRequired } from './data/identity';
+import { type Stream, listen } from './data/stream';
 import { type App, type Explanation, type Grid, type Plugin, Refused, type State, appPath, call } from './api';
 
 export interface View {
@@ -121,7 +121,7 @@ async function fetchAll(): Promise<void> {
   timer = window.setTimeout(
     () => {
       timer = undefined;
-      if (dirty && !document.hidden && !asksWho()) {
+      if (dirty && !document.hidden && !signInRequired.get()) {
         void fetchAll();
       }
     },
@@ -177,7 +177,7 @@ function connect(): void {
       ended: () => {
         open = false;
         publish({ connection: 'lost' });
-        window.setTimeout(() => source === opened && !document.hidden && !asksWho() && connect(), RETRY_MILLIS);
+        window.setTimeout(() => source === opened && !document.hidden && !signInRequired.get() && connect(), RETRY_MILLIS);
       },
     },
     lastId,
@@ -206,6 +206,6 @@ export function start(): void {
       connect();
     }
   });
-  window.setInterval(() => !document.hidden && !asksWho() && refetch(), REFRESH_MILLIS);
+  window.setInterval(() => !document.hidden && !signInRequired.get() && refetch(), REFRESH_MILLIS);
   connect();
 }

@@ -1,16 +1,9 @@
 /** What stands in place of every page while the master asks who looks. */
-import { useEffect, useState } from 'preact/hooks';
-import { asksWho, onAsked, signIn } from './identity';
+import { useState } from 'preact/hooks';
+import { signIn, signInRequired } from './data/identity';
+import { useStore } from './data/store';
 
-export function useAsked(): boolean {
-  const [asked, setAsked] = useState(asksWho);
-  useEffect(() => {
-    const look = () => setAsked(asksWho());
-    look(); // the first answer may have come before this
-    return onAsked(look);
-  }, []);
-  return asked;
-}
+export const useAsked = (): boolean => useStore(signInRequired) !== undefined;
 
 export function LoginPage({ then }: { then: () => void }) {
   const [token, setToken] = useState('');

@@ -1,14 +1,15 @@
 /** The frame: hash routes, the navigation, and the word on whether what is shown is live. */
+import './style.css';
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { BatchPage, BatchesPage } from './batches';
 import { AgentsPage, ClusterPage, FrameworksPage } from './cluster';
 import { JobPage, JobsPage } from './jobs';
-import { signOut, signedIn } from './identity';
+import { accessToken, signOut } from './data/identity';
 import { begin, start, useAnswer, useView } from './live';
 import { LoginPage, useAsked } from './login';
 import { Confirmation } from './pieces';
-import { PluginPage, type PluginTab } from './plugin-page';
+import { PluginPage, type PluginTab } from './plugins/frame';
 import { PluginsPage } from './plugins';
 import { RestoreBanner } from './restore';
 import { SecretsPage } from './secrets';
@@ -139,7 +140,7 @@ function Frame() {
           ))}
         </nav>
         <Connection />
-        {signedIn() && (
+        {accessToken() && (
           <button type="button" class="link" onClick={signOut}>
             Sign out
           </button>

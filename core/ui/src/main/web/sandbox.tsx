@@ -2,8 +2,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { bytes } from './amounts';
 import { type FileEntry, type Place, Refused, call, filePath } from './api';
-import { request } from './identity';
-import { type Stream, listen } from './stream';
+import { request } from './data/identity';
+import { type Stream, listen } from './data/stream';
 
 /** How much of a file is read back at first, and how much of it is kept. */
 const TAIL_BYTES = 64 * 1024;

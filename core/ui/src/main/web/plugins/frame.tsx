@@ -1,6 +1,7 @@
 /** A plugin's own tab: a sandboxed frame that reaches only that plugin's routes and never sees the token. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { request } from './identity';
+import { Notice, PageHeader } from '../components';
+import { request } from '../data/identity';
 
 export interface PluginTab {
   plugin: string;
@@ -67,9 +68,8 @@ export function PluginPage({ tab }: { tab: PluginTab }) {
   }, [loaded]);
   return (
     <>
-      <h1>{tab.title}</h1>
-      <p class="dim">Provided by plugin {tab.plugin}. Never enter your token in the frame below.</p>
-      {problem && <p class="note bad">Cannot load the page: {problem}</p>}
+      <PageHeader title={tab.title} description={`Provided by plugin ${tab.plugin}. Never enter your token in the frame below.`} />
+      {problem && <Notice tone="bad">Cannot load the page: {problem}</Notice>}
       <iframe
         ref={frame}
         class="plugin-page"

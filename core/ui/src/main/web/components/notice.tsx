@@ -1,0 +1,31 @@
+/** Messages, and the loading, empty and error states. */
+import { CircleAlert, CircleCheck, Info, TriangleAlert } from 'lucide';
+import type { ComponentChildren } from 'preact';
+import type { Result } from '../data/use-data';
+import type { Tone } from './badge';
+import { Icon } from './icon';
+
+const ICONS = { good: CircleCheck, bad: CircleAlert, warn: TriangleAlert, info: Info, neutral: Info };
+
+export function Notice({ tone, children }: { tone: Tone; children: ComponentChildren }) {
+  return (
+    <div class={`notice tone-${tone}`} role={tone === 'bad' ? 'alert' : undefined}>
+      <Icon icon={ICONS[tone]} />
+      <div>{children}</div>
+    </div>
+  );
+}
+
+export const Empty = ({ children }: { children: ComponentChildren }) => <div class="empty">{children}</div>;
+
+export const Loading = () => <div class="empty loading">Loading…</div>;
+
+/** Renders the data of a request once it has arrived, below the latest error if there is one. */
+export function Loaded<T>({ result, children }: { result: Result<T>; children: (data: T) => ComponentChildren }) {
+  return (
+    <>
+      {result.error && <Notice tone="bad">{result.error.message}</Notice>}
+      {result.data === undefined ? result.loading && <Loading /> : children(result.data)}
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide';
+import type { ComponentChildren } from 'preact';
+import { formatNumber } from '../format';
+import { Icon } from './icon';
+import { Empty } from './notice';
+
+export interface Column<R> {
+  /** Also the sort key. */
+  id: string;
+  title: string;
+  /** The default cell content. A client-paged table searches and sorts by it. */
+  value?: (row: R) => string | number | undefined;
+  cell?: (row: R) => ComponentChildren;
+  numeric?: boolean;
+  sortable?: boolean;
+}
+
+export interface TableProps<R> {
+  title: string;
+  columns: Column<R>[];
+  rows: R[];
+  rowKey: (row: R) => string | number;
+  empty?: ComponentChildren;
+}
+
+interface Sorting {
+  /** A column ID, after a minus sign for descending order. */
+  sort?: string;
+  onSort?: (sort: string) => void;
+}
+
+function Heading<R>({ column: { id, title, numeric, sortable }, sort, onSort }: Sorting & { column: Column<R> }) {
+  const order = sort === id ? 'ascending' : sort === `-${id}` ? 'descending' : undefined;
+  const descendNext = order ? order === 'ascending' : numeric;
+  return (
+    <th scope="col" class={numeric ? 'numeric' : undefined} aria-sort={order}>
+      {sortable && onSort ? (
+        <button type="button" aria-label={`Sort by ${title}`} onClick={() => onSort(descendNext ? `-${id}` : id)}>
+          {title}
+          <Icon icon={order ? { ascending: ArrowUp, descending: ArrowDown }[order] : ChevronsUpDown} />
+        </button>
+      ) : (
+        title
+      )}
+    </th>
+  );
+}
+
+function content<R>(column: Column<R>, row: R): ComponentChildren {
+  if (column.cell) return column.cell(row);
+  const value = column.value?.(row);
+  return typeof value === 'number' ? formatNumber(value) : value;
+}
+
+export function Table<R>({ title, columns, rows, rowKey, empty = 'None.', ...sorting }: TableProps<R> & Sorting) {
+  return (
+    <div class="table">
+      <table aria-label={title}>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <Heading key={column.id} column={column} {...sorting} />
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={rowKey(row)}>
+              {columns.map((column) => (
+                <td key={column.id} class={column.numeric ? 'numeric' : undefined}>
+                  {content(column, row)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {rows.length === 0 && <Empty>{empty}</Empty>}
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** JSON requests to the master and its plugins. */
+import { request } from './identity';
+
+export type Query = Record<string, string | number | boolean | undefined>;
+
+interface ErrorBody {
+  message?: string;
+  details?: { path?: string; errors?: string[] }[];
+}
+
+/** A response with an error status. */
+export class ApiError extends Error {
+  constructor(
+    readonly status: number,
+    readonly body: ErrorBody,
+  ) {
+    const details = Array.isArray(body.details) ? body.details : [];
+    const fields = details.flatMap(({ path = '', errors }) => (errors ? `${path} ${errors.join(', ')}`.trim() : []));
+    super([body.message ?? `The master returned status ${status}.`, ...fields].join(' · '));
+  }
+}
+
+export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Appends the parameters that are neither undefined nor empty. */
+export function withQuery(path: string, query: Query = {}): string {
+  const pairs = Object.entries(query).flatMap(([name, value = '']) => (value === '' ? [] : [[name, String(value)]]));
+  return pairs.length === 0 ? path : `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams(pairs)}`;
+}
+
+export async function fetchText(path: string, init: RequestInit): Promise<string> {
+  const response = await request(path, init).catch((cause: unknown) => {
+    throw new Error('Cannot reach the master.', { cause });
+  });
+  if (response.ok) return response.text();
+  // The error page of a proxy is not JSON.
+  throw new ApiError(response.status, (await response.json().catch(() => null)) ?? {});
+}
+
+export async function call<T>(method: string, path: string, body?: unknown): Promise<T> {
+  const content = body === undefined ? {} : { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+  return JSON.parse((await fetchText(path, { method, ...content })) || '{}') as T;
+}

@@ -1,0 +1,43 @@
+/** Hash routes: "#/services/%2Fweb?tab=logs" has the parts ["services", "/web"] and the query {tab: "logs"}. */
+import { type Query, withQuery } from '../data/http';
+import { Store, useStore } from '../data/store';
+
+export interface Route {
+  parts: string[];
+  query: URLSearchParams;
+}
+
+function decode(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return part; // A stray percent sign.
+  }
+}
+
+function currentRoute(): Route {
+  const [path, ...query] = location.hash.replace(/^#\/?/, '').split('?');
+  return { parts: (path || 'cluster').split('/').map(decode), query: new URLSearchParams(query.join('?')) };
+}
+
+const route = new Store(currentRoute());
+addEventListener('hashchange', () => route.set(currentRoute()));
+
+export const useRoute = (): Route => useStore(route);
+
+export const href = (parts: string[], query?: Query): string => withQuery(`#/${parts.map(encodeURIComponent).join('/')}`, query);
+
+export function navigate(parts: string[], query?: Query): void {
+  location.hash = href(parts, query);
+}
+
+/** Changes query parameters without adding a history entry. An undefined or empty value removes the parameter. */
+export function setQuery(changes: Query): void {
+  const { parts, query } = currentRoute();
+  history.replaceState(null, '', href(parts, { ...Object.fromEntries(query), ...changes }));
+  route.set(currentRoute());
+}
+
+export function useQuery(name: string, fallback = ''): [string, (value: string | undefined) => void] {
+  return [useRoute().query.get(name) ?? fallback, (value) => setQuery({ [name]: value === fallback ? undefined : value })];
+}
