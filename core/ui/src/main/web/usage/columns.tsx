@@ -1,0 +1,73 @@
+/** The columns of the usage page's tables. */
+import type { Column } from '../components';
+import { formatPercent, formatResource } from '../format';
+import type { OversizedRow, UsageName, UsagePrices, UsageReport, UsageRow } from '../schema';
+import { href, useRoute } from '../shell/router';
+
+const large = new Intl.NumberFormat('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+const small = new Intl.NumberFormat('en', { minimumFractionDigits: 2, maximumFractionDigits: 4 });
+
+/** Hours or money. A dash stands for a value that was not measured. */
+export const formatAmount = (value: number | undefined): string => (value === undefined ? '–' : (value < 0.1 ? small : large).format(value));
+
+export const costTitle = (title: string, { currency }: UsagePrices): string => (currency ? `${title} (${currency})` : title);
+
+/** Narrows the page, keeping its period and prices. */
+function FilterLink({ filter, text }: { filter: Partial<UsageName>; text: string }) {
+  const { from, to, prices } = Object.fromEntries(useRoute().query);
+  return <a href={href(['usage'], { from, to, prices, ...filter })}>{text}</a>;
+}
+
+function nameColumns<R extends UsageName & { part?: string }>(): Column<R>[] {
+  const name = ({ kind, workload, part }: R) => (
+    <>
+      {kind ? <FilterLink filter={{ kind, workload }} text={workload} /> : workload} {part}
+    </>
+  );
+  return [
+    { id: 'workload', title: 'Workload', sortable: true, cell: name },
+    { id: 'kind', title: 'Kind', sortable: true, value: (row) => row.kind },
+    { id: 'role', title: 'Role', sortable: true, cell: ({ role }) => (role === '(other roles)' ? role : <FilterLink filter={{ role }} text={role} />) },
+  ];
+}
+
+function amountColumn<R>(id: string, title: string, value: (row: R) => number | undefined): Column<R> {
+  return { id, title, numeric: true, sortable: true, cell: (row) => formatAmount(value(row)) };
+}
+
+export function hoursColumns({ totals, prices }: UsageReport, byRole: boolean): Column<UsageRow>[] {
+  const column = amountColumn<UsageRow>;
+  return [
+    ...nameColumns<UsageRow>().filter(({ id }) => !byRole || id === 'role'),
+    column('cpus', 'CPU-h', (row) => row.allocated.cpus),
+    column('usedCpus', 'CPU-h used', (row) => row.used?.cpus),
+    column('mem', 'GiB-h', (row) => row.allocated.mem),
+    column('usedMem', 'GiB-h used', (row) => row.used?.mem),
+    { id: 'coverage', title: 'Measured', numeric: true, sortable: true, cell: (row) => formatPercent(row.coverage) },
+    ...(totals.allocated.disk > 0 ? [column('disk', 'Disk GiB-h', (row) => row.allocated.disk)] : []),
+    ...(totals.allocated.gpus > 0 ? [column('gpus', 'GPU-h', (row) => row.allocated.gpus)] : []),
+    ...(prices ? [column('cost', costTitle('Cost', prices), (row) => row.cost), column('idleCost', 'Idle cost', (row) => row.idleCost)] : []),
+  ];
+}
+
+function Suggestion({ row, name }: { row: OversizedRow; name: 'cpus' | 'mem' }) {
+  const [requested, suggested, peak, mean] = [row.requested, row.suggested, row.peak, row.mean].map((size) => formatResource(name, size[name]));
+  return (
+    <div class="nowrap">
+      {requested} {suggested !== requested && <strong>→ {suggested}</strong>}
+      <div class="muted">{`peak ${peak}, mean ${mean}`}</div>
+    </div>
+  );
+}
+
+export function oversizedColumns({ prices }: UsageReport): Column<OversizedRow>[] {
+  const column = amountColumn<OversizedRow>;
+  return [
+    ...nameColumns<OversizedRow>(),
+    { id: 'cpus', title: 'CPUs per task', cell: (row) => <Suggestion row={row} name="cpus" /> },
+    { id: 'mem', title: 'Memory per task', cell: (row) => <Suggestion row={row} name="mem" /> },
+    column('savedCpus', 'Saves CPU-h', (row) => row.saved.cpus),
+    column('savedMem', 'Saves GiB-h', (row) => row.saved.mem),
+    ...(prices ? [column('savedCost', costTitle('Saves', prices), (row) => row.savedCost)] : []),
+  ];
+}

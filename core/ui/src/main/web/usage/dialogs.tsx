@@ -1,0 +1,48 @@
+/** The dialogs that choose a report's dates and prices. */
+import { Field, FormDialog } from '../components';
+import { call, type Query, withQuery } from '../data/http';
+import type { UsagePrices } from '../schema';
+import { setQuery } from '../shell/router';
+
+const DAY_MILLIS = 86_400_000;
+const PRICE_LABELS = { cpus: 'CPU-hour', mem: 'GiB-hour of memory', disk: 'GiB-hour of disk', gpus: 'GPU-hour', currency: 'Currency' };
+
+const day = (millis: number): string => new Date(millis).toISOString().slice(0, 10);
+
+/** Lets the master validate the parameters, so that an error appears in the dialog. */
+async function apply(query: Query): Promise<void> {
+  await call('GET', withQuery('/moorage/v1/usage/report', { ...query, by: 'role', limit: 0 }));
+  setQuery(query);
+}
+
+export function DatesDialog({ onClose }: { onClose: () => void }) {
+  const today = day(Date.now());
+  const submit = (form: FormData) => apply({ from: String(form.get('first')), to: day(Date.parse(String(form.get('last'))) + DAY_MILLIS) });
+  return (
+    <FormDialog title="Choose dates" submit="Apply" onSubmit={submit} onClose={onClose}>
+      <Field label="First day">
+        <input type="date" name="first" required defaultValue={`${today.slice(0, 8)}01`} />
+      </Field>
+      <Field label="Last day" hint="Days start at midnight UTC.">
+        <input type="date" name="last" required defaultValue={today} />
+      </Field>
+    </FormDialog>
+  );
+}
+
+export function PricesDialog({ prices, onClose }: { prices?: UsagePrices; onClose: () => void }) {
+  const names = Object.keys(PRICE_LABELS) as (keyof typeof PRICE_LABELS)[];
+  const submit = (form: FormData) => apply({ prices: names.flatMap((name) => (form.get(name) ? `${name}=${form.get(name)}` : [])).join() });
+  return (
+    <FormDialog title="Prices" submit="Apply" onSubmit={submit} onClose={onClose}>
+      <p class="muted">
+        These prices apply to this page and are kept in its address. Empty all fields to use the prices that the masters were given with <code>--prices</code>.
+      </p>
+      {names.map((name) => (
+        <Field key={name} label={PRICE_LABELS[name]}>
+          <input name={name} inputMode={name === 'currency' ? 'text' : 'decimal'} defaultValue={String(prices?.[name] || '')} />
+        </Field>
+      ))}
+    </FormDialog>
+  );
+}
