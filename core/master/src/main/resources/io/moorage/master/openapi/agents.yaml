@@ -20,7 +20,7 @@ paths:
       responses:
         '200':
           description: The agent.
-          content: {application/json: {schema: {$ref: '#/components/schemas/AgentStatus'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AgentDetail'}}}
   /agents/{agentId}/drain:
     parameters:
       - {name: agentId, in: path, required: true, schema: {type: string}}

@@ -51,6 +51,20 @@ paths:
         '200':
           description: The page.
           content: {application/json: {schema: {$ref: '#/components/schemas/AgentPage'}}}
+  /lists/agent-plugins:
+    get:
+      operationId: pageAgentPlugins
+      summary: List one page of agent-plugins
+      parameters:
+        - $ref: '#/components/parameters/ListSearch'
+        - $ref: '#/components/parameters/ListStatus'
+        - $ref: '#/components/parameters/ListSort'
+        - $ref: '#/components/parameters/ListOffset'
+        - $ref: '#/components/parameters/ListLimit'
+      responses:
+        '200':
+          description: The page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AgentPluginPage'}}}
   /lists/frameworks:
     get:
       operationId: pageFrameworks
@@ -164,9 +178,10 @@ components:
       allOf:
         - {$ref: '#/components/schemas/ListPage'}
         - type: object
-          required: [items]
+          required: [items, complete]
           properties:
             items: {type: array, items: {$ref: '#/components/schemas/TaskRow'}}
+            complete: {type: boolean}
     AgentPage:
       allOf:
         - {$ref: '#/components/schemas/ListPage'}
@@ -174,6 +189,13 @@ components:
           required: [items]
           properties:
             items: {type: array, items: {$ref: '#/components/schemas/AgentRow'}}
+    AgentPluginPage:
+      allOf:
+        - {$ref: '#/components/schemas/ListPage'}
+        - type: object
+          required: [items]
+          properties:
+            items: {type: array, items: {$ref: '#/components/schemas/AgentPluginRow'}}
     FrameworkPage:
       allOf:
         - {$ref: '#/components/schemas/ListPage'}
@@ -286,12 +308,31 @@ components:
         hostname: {type: string}
         status: {type: string, enum: [unreachable, disconnected, draining, drained, deactivated, maintenance, active, gone]}
         since: {type: string, format: date-time}
+        ip: {type: string}
+        port: {type: integer}
         version: {type: string}
         domain: {type: string}
         attributes: {$ref: '#/components/schemas/Labels'}
         tasks: {type: integer}
         total: {$ref: '#/components/schemas/Amounts'}
         allocated: {$ref: '#/components/schemas/Amounts'}
+    AgentPluginRow:
+      description: The agents that report the same plugin in the same state.
+      type: object
+      required: [id, version, sha256, provides, status, reason, agents, hostnames]
+      properties:
+        id: {type: string}
+        version: {type: string}
+        sha256: {type: string}
+        provides: {type: string}
+        status: {type: string, enum: [failed, unhealthy, unknown, running]}
+        reason: {type: string}
+        agents: {type: integer}
+        hostnames: {type: array, items: {type: string}}
+    AgentDetail:
+      allOf:
+        - {$ref: '#/components/schemas/AgentStatus'}
+        - {$ref: '#/components/schemas/AgentRow'}
     FrameworkRow:
       type: object
       required: [id, name, status, user, webuiUrl, roles, suppressed, tasks, allocated, offered, offers, share]

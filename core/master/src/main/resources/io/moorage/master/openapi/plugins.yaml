@@ -3,6 +3,8 @@ paths:
     get:
       operationId: listPlugins
       summary: List the plugins of the master and the agents
+      parameters:
+        - {name: agents, in: query, description: Whether to fill agent_plugins., schema: {type: boolean, default: true}}
       responses:
         '200':
           description: The plugins.
