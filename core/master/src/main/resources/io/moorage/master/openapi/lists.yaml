@@ -11,6 +11,7 @@ paths:
         - $ref: '#/components/parameters/ListLimit'
         - {name: kind, in: query, description: 'Workload kinds, separated by commas.', schema: {type: string}}
         - {name: role, in: query, description: 'A role, with its sub-roles.', schema: {type: string}}
+        - {name: deploying, in: query, description: Whether a deployment is in progress., schema: {type: boolean}}
         - {name: prefix, in: query, description: 'The start of the ID.', schema: {type: string}}
         - {name: type, in: query, description: 'Types, separated by commas.', schema: {type: string}}
       responses:
@@ -333,6 +334,10 @@ components:
       allOf:
         - {$ref: '#/components/schemas/AgentStatus'}
         - {$ref: '#/components/schemas/AgentRow'}
+        - type: object
+          required: [executors]
+          properties:
+            executors: {type: array, items: {$ref: '#/components/schemas/Executor'}}
     FrameworkRow:
       type: object
       required: [id, name, status, user, webuiUrl, roles, suppressed, tasks, allocated, offered, offers, share]
