@@ -5,8 +5,8 @@ export type Tone = 'good' | 'bad' | 'warn' | 'info' | 'neutral';
 
 const STATUSES: [Tone, string[]][] = [
   ['good', ['running', 'ready', 'healthy', 'succeeded', 'success', 'connected', 'active', 'leader', 'ok']],
-  ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing']],
-  ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'starved']],
+  ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing', 'stuck', 'critical']],
+  ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'unschedulable', 'limited', 'warning']],
   ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping']],
 ];
 

@@ -76,7 +76,7 @@ export function FormDialog({ submit, danger, onSubmit, children, ...dialog }: Fo
   );
 }
 
-interface Question {
+export interface Question {
   title: string;
   text: ComponentChildren;
   /** The label of the button that confirms. */

@@ -1,4 +1,6 @@
+export * from './action-buttons';
 export * from './badge';
+export * from './columns';
 export * from './dialog';
 export * from './icon';
 export * from './inline';
@@ -7,6 +9,9 @@ export * from './lazy';
 export * from './meter';
 export * from './notice';
 export * from './paged-table';
+export * from './query-select';
+export * from './resources';
+export * from './server-table';
 export * from './table';
 export * from './tabs';
 export * from './toast';

@@ -15,11 +15,19 @@ export interface ListProps<R> extends TableProps<R> {
   children?: ComponentChildren;
 }
 
-function Pager({ state: { page, offset, update }, total }: { state: ListState; total: number }) {
+interface Paging {
+  state: ListState;
+  /** Undefined until the rows have loaded. */
+  total?: number;
+  /** Whether the rows and the total belong to an earlier search, order or page. */
+  stale?: boolean;
+}
+
+function Pager({ state: { page, offset, update }, total = 0, stale }: Paging) {
   const last = Math.max(1, Math.ceil(total / PAGE_SIZE));
   useEffect(() => {
-    if (page > last) update({ page: last });
-  }, [page, last]);
+    if (page > last && !stale) update({ page: last });
+  }, [page, last, stale]);
   // Unlike disabled, aria-disabled lets the button keep the focus.
   const step = (label: string, icon: IconNode, target: number) => (
     <button type="button" class="small" aria-label={label} aria-disabled={target === page} onClick={() => update({ page: target })}>
@@ -37,8 +45,8 @@ function Pager({ state: { page, offset, update }, total }: { state: ListState; t
   );
 }
 
-/** One page of rows between a toolbar and a pager. The total is undefined until the rows have loaded. */
-export function PagedTable<R>({ state, total, children, empty, ...table }: ListProps<R> & { state: ListState; total?: number }) {
+/** One page of rows between a toolbar and a pager. */
+export function PagedTable<R>({ state, total, stale, children, empty, ...table }: ListProps<R> & Paging) {
   const label = `Search ${table.title.toLowerCase()}`;
   const noMatch = total === 0 && (state.search || state.status) && (
     <>
@@ -49,7 +57,7 @@ export function PagedTable<R>({ state, total, children, empty, ...table }: ListP
     </>
   );
   return (
-    <div class="section">
+    <div class="section" aria-busy={stale}>
       <div class="row">
         <div class="search-box">
           <Icon icon={Search} />
@@ -59,7 +67,7 @@ export function PagedTable<R>({ state, total, children, empty, ...table }: ListP
         {children}
       </div>
       <Table {...table} empty={noMatch || empty} sort={state.sort} onSort={(sort) => state.update({ sort })} />
-      {total !== undefined && <Pager state={state} total={total} />}
+      {total !== undefined && <Pager state={state} total={total} stale={stale} />}
     </div>
   );
 }

@@ -41,3 +41,8 @@ export async function call<T>(method: string, path: string, body?: unknown): Pro
   const content = body === undefined ? {} : { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
   return JSON.parse((await fetchText(path, { method, ...content })) || '{}') as T;
 }
+
+/** A path of the native API. Slashes in a segment are encoded, so that an ID with dot segments cannot address another route. */
+export const apiPath = (...segments: string[]): string => `/moorage/v1/${segments.map(encodeURIComponent).join('/')}`;
+
+export const listPath = (name: string, query?: Query): string => withQuery(apiPath('lists', name), query);

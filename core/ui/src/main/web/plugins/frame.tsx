@@ -1,14 +1,9 @@
 /** A plugin's own tab: a sandboxed frame that reaches only that plugin's routes and never sees the token. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Notice, PageHeader } from '../components';
+import { Empty, Loaded, Notice, PageHeader } from '../components';
 import { request } from '../data/identity';
-
-export interface PluginTab {
-  plugin: string;
-  title: string;
-  path: string;
-  paths: string[];
-}
+import type { PluginTab } from '../schema';
+import { useCatalog } from '../workloads/catalog';
 
 const HEADERS = ['accept', 'content-type', 'last-event-id'];
 
@@ -45,7 +40,7 @@ async function relay(tab: PluginTab, { data, ports: [port] }: MessageEvent, clos
   await reader.catch(fail);
 }
 
-export function PluginPage({ tab }: { tab: PluginTab }) {
+function PluginFrame({ tab }: { tab: PluginTab }) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [loaded, setLoaded] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -79,5 +74,16 @@ export function PluginPage({ tab }: { tab: PluginTab }) {
         onLoad={() => setLoaded(true)}
       />
     </>
+  );
+}
+
+export function PluginPage({ id }: { id: string }) {
+  return (
+    <Loaded result={useCatalog()}>
+      {({ pages }) => {
+        const tab = pages.find(({ plugin }) => plugin === id);
+        return tab ? <PluginFrame tab={tab} /> : <Empty>No such plugin page.</Empty>;
+      }}
+    </Loaded>
   );
 }

@@ -1,0 +1,45 @@
+import { ActionButton, DialogButton, Field, FormDialog, toast } from '../components';
+import { apiPath, call } from '../data/http';
+import { plural } from '../format';
+import type { AgentDetail, DrainRequest } from '../schema';
+
+function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => void }) {
+  const drain = async (values: FormData) => {
+    const seconds = (name: string) => (values.get(name) ? Number(values.get(name)) : undefined);
+    const body: DrainRequest = { deadlineSeconds: seconds('deadline'), maxGracePeriodSeconds: seconds('grace'), markGone: agent.drain?.markGone };
+    await call('POST', apiPath('agents', agent.id, 'drain'), body);
+    toast(`Draining ${agent.hostname}.`);
+  };
+  return (
+    <FormDialog title={`Drain ${agent.hostname}?`} submit="Drain agent" danger onSubmit={drain} onClose={onClose}>
+      <p>
+        This agent runs {plural(agent.tasks, 'task')}. Service instances move to other agents first, and the remaining tasks are killed. A
+        drain cannot be canceled; you can reactivate the agent when it is empty.
+      </p>
+      <Field label="Deadline in seconds" hint="How long services have to move. 0 kills all tasks at once.">
+        <input name="deadline" type="number" min={0} required defaultValue="300" />
+      </Field>
+      <Field label="Maximum grace period in seconds" hint="The time between SIGTERM and SIGKILL. Leave empty to use each task's own.">
+        <input name="grace" type="number" min={0} />
+      </Field>
+    </FormDialog>
+  );
+}
+
+export function AgentActions({ agent }: { agent: AgentDetail }) {
+  if (agent.status === 'gone') return null;
+  const post = (command: string) => () => call('POST', apiPath('agents', agent.id, command));
+  const toggle = agent.deactivatedAt || agent.drain ? 'Reactivate' : 'Deactivate';
+  const markGone = {
+    title: `Mark ${agent.hostname} as gone?`,
+    text: "This cannot be undone. The agent's tasks, reservations and volumes are lost, and it cannot register again.",
+    action: 'Remove agent permanently',
+  };
+  return (
+    <>
+      {agent.drain?.state !== 'DRAINING' && <ActionButton label={toggle} run={post(toggle.toLowerCase())} />}
+      {agent.drain?.state !== 'DRAINED' && <DialogButton text="Drain">{(close) => <DrainDialog agent={agent} onClose={close} />}</DialogButton>}
+      {(!agent.connected || agent.drain?.state === 'DRAINED') && <ActionButton class="danger" label="Mark gone" question={markGone} run={post('gone')} />}
+    </>
+  );
+}

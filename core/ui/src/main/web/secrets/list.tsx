@@ -1,0 +1,34 @@
+/** The names of the stored secrets, and the secrets that tasks are waiting for. */
+import { Badge, ClientTable, type Column, Loaded, Notice, PageHeader, roleColumn, timeColumn } from '../components';
+import { apiPath } from '../data/http';
+import { useData } from '../data/use-data';
+import type { Secret, SecretList } from '../schema';
+
+const status = (secret: Secret): string => (secret.keyAvailable ? 'ok' : 'key missing');
+
+const COLUMNS: Column<Secret>[] = [
+  { id: 'name', title: 'Name', value: (secret) => secret.name, cell: (secret) => <strong data-testid="secret">{secret.name}</strong> },
+  { ...roleColumn, value: (secret) => secret.role },
+  { id: 'status', title: 'Status', value: status, cell: (secret) => <Badge tone={secret.keyAvailable ? 'good' : 'bad'}>{status(secret)}</Badge> },
+  timeColumn('updatedAt', 'Updated', (secret) => secret.updatedAt),
+];
+
+export function SecretsPage() {
+  return (
+    <>
+      <PageHeader title="Secrets" description={['Store a secret with ', <code>moor secret set NAME</code>, '. Values cannot be read back.']} />
+      <Loaded result={useData<SecretList>(apiPath('secrets'))}>
+        {({ secrets, waiting }) => (
+          <>
+            {[...new Set(waiting.map((wait) => wait.message))].map((message) => (
+              <Notice key={message} tone="warn">
+                {message}
+              </Notice>
+            ))}
+            <ClientTable title="Secrets" defaultSort="name" columns={COLUMNS} rows={secrets} rowKey={({ role, name }) => `${role} ${name}`} empty="No secrets yet." />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}

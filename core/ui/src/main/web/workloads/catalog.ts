@@ -1,0 +1,6 @@
+import { apiPath } from '../data/http';
+import { useData } from '../data/use-data';
+import type { WorkloadCatalog } from '../schema';
+
+/** The workload kinds and pages that plugins provide. */
+export const useCatalog = () => useData<WorkloadCatalog>(apiPath('workloads'), { intervalMillis: 5_000 });

@@ -1,0 +1,93 @@
+/** The page for a workload of any kind, built on the generic workload API. */
+import { ActionButton, Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, Notice, PageHeader, StatusBadge, type Tab, Tabs } from '../components';
+import { apiPath, call } from '../data/http';
+import { useData } from '../data/use-data';
+import { EventTable } from '../events/list';
+import { Explain } from '../frameworks/explain';
+import type { WaitingWork, WorkloadDetail } from '../schema';
+import { RoleLink } from '../shell/links';
+import { navigate } from '../shell/router';
+import { UsagePlots } from '../usage/plots';
+import { useCatalog } from './catalog';
+import { ComponentTable } from './component-table';
+import { WorkloadLogs, WorkloadTasks } from './tasks';
+
+const ENDPOINTS_MAX = 200;
+
+function Access({ workload: { endpoints, hints } }: { workload: WorkloadDetail }) {
+  const items = [
+    ...endpoints.slice(0, ENDPOINTS_MAX).map(({ name, address }): Fact => [name, [<ExternalLink url={address} />, <CopyButton text={address} />]]),
+    ...hints.map(({ title, command }): Fact => [title, [<code>{command}</code>, <CopyButton text={command} />]]),
+  ];
+  return items.length === 0 ? null : (
+    <Card title="Access">
+      <Facts items={items} />
+    </Card>
+  );
+}
+
+function Waiting({ work, frameworkId }: { work: WaitingWork; frameworkId?: string }) {
+  return (
+    <Notice tone="warn">
+      <div class="row">
+        <p class="spacer">
+          <strong>{`${work.id}: ${work.waiting} waiting.`}</strong> {work.sentences.join(' ')} {work.nearestMiss?.sentence}
+        </p>
+        <Explain id={work.id} work={{ frameworkId, ...work }} />
+      </div>
+    </Notice>
+  );
+}
+
+function Details({ workload, path }: { workload: WorkloadDetail; path: string }) {
+  const { kind, id, definition } = workload;
+  const frameworkId = useCatalog().data?.kinds.find(({ name }) => name === kind)?.frameworkId;
+  const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
+  const overview = () => (
+    <>
+      <Access workload={workload} />
+      <ComponentTable components={workload.components} path={path} />
+      <UsagePlots kind={kind} workload={id} />
+    </>
+  );
+  const tabs: Tab[] = [
+    { id: 'overview', title: 'Overview', render: overview },
+    { id: 'tasks', title: 'Tasks', count: tasks.length, render: () => <WorkloadTasks tasks={tasks} /> },
+    { id: 'logs', title: 'Logs', render: () => <WorkloadLogs tasks={tasks} /> },
+    { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ kind, workload: id }} /> },
+  ];
+  if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <pre class="code">{JSON.stringify(definition, null, 2)}</pre> });
+  return (
+    <>
+      {workload.message && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
+      {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} />)}
+      <Tabs label="Workload" tabs={tabs} />
+    </>
+  );
+}
+
+export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
+  const path = apiPath('workloads', kind, id);
+  const result = useData<WorkloadDetail>(path);
+  const { data } = result;
+  return (
+    <>
+      <PageHeader
+        title={id}
+        parent={['Workloads', '#/workloads']}
+        status={data && <StatusBadge status={data.state} />}
+        description={data && [`Kind ${kind}, role `, <RoleLink role={data.role} />]}
+      >
+        {data && (
+          <ActionButton
+            class="danger"
+            label="Remove"
+            question={{ title: `Remove ${id}?`, text: 'Its tasks will be killed.', action: 'Remove workload' }}
+            run={() => call('DELETE', path).then(() => navigate(['workloads']))}
+          />
+        )}
+      </PageHeader>
+      <Loaded result={result}>{(workload) => <Details workload={workload} path={path} />}</Loaded>
+    </>
+  );
+}
