@@ -1,14 +1,16 @@
 import { AgentsPage } from '../agents/list';
 import { AgentPage } from '../agents/page';
-import { BatchPage } from '../batches';
 import { BatchesPage } from '../batches/list';
+import { BatchPage } from '../batches/page';
 import { PageHeader } from '../components';
 import { DeploymentsPage } from '../deployments/list';
+import { KINDS } from '../editor/definitions';
+import { CreatePage, EditPage } from '../editor/pages';
 import { EventsPage } from '../events/list';
 import { FrameworksPage } from '../frameworks/list';
 import { FrameworkPage } from '../frameworks/page';
-import { JobPage } from '../jobs';
 import { JobsPage } from '../jobs/list';
+import { JobPage } from '../jobs/page';
 import { OverviewPage } from '../overview/page';
 import { ProblemsPage } from '../overview/problems';
 import { PluginPage } from '../plugins/frame';
@@ -16,9 +18,10 @@ import { PluginsPage } from '../plugins/list';
 import { RolesPage } from '../roles/list';
 import { RolePage } from '../roles/page';
 import { SecretsPage } from '../secrets/list';
-import { CreatePage } from '../services';
 import { ServicesPage } from '../services/list';
+import { ServicePage } from '../services/page';
 import { TasksPage } from '../tasks/list';
+import { TaskPage } from '../tasks/page';
 import { UsagePage } from '../usage/page';
 import { WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
@@ -35,21 +38,22 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
     case 'usage':
       return <UsagePage />;
     case 'services':
-      return id ? <WorkloadPage kind="service" id={id} /> : <ServicesPage />;
     case 'pods':
-      return id ? <WorkloadPage kind="pod" id={id} /> : <ServicesPage />;
+      if (id && child === 'edit') return <EditPage kind={area === 'pods' ? KINDS.pod : KINDS.service} id={id} />;
+      return id ? <ServicePage id={id} /> : <ServicesPage />;
     case 'create':
       return <CreatePage />;
     case 'deployments':
       return <DeploymentsPage />;
     case 'jobs':
+      if (id && child === 'edit') return <EditPage kind={KINDS.cron} id={id} />;
       return id ? <JobPage name={id} /> : <JobsPage />;
     case 'batches':
       return id ? <BatchPage id={id} /> : <BatchesPage />;
     case 'workloads':
       return id && child ? <WorkloadPage kind={id} id={child} /> : <WorkloadsPage />;
     case 'tasks':
-      return <TasksPage />;
+      return id && child ? <TaskPage frameworkId={id} taskId={child} /> : <TasksPage />;
     case 'agents':
       return id ? <AgentPage id={id} /> : <AgentsPage />;
     case 'roles':

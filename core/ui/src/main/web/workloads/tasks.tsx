@@ -4,7 +4,7 @@ import { shortTaskId } from '../format';
 import type { WorkloadDetail } from '../schema';
 import { taskHref } from '../shell/links';
 import { href, useQuery } from '../shell/router';
-import { Sandbox } from '../sandbox';
+import { Sandbox } from '../tasks/sandbox';
 
 type Task = WorkloadDetail['tasks'][number] & { frameworkId: string };
 

@@ -56,6 +56,39 @@ paths:
         '200':
           description: One page of results.
           content: {application/json: {schema: {$ref: '#/components/schemas/ResultList'}}}
+  /batch/{batchId}/status:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getBatchStatus
+      summary: Get a job's progress and dependencies, without its definition
+      responses:
+        '200': {description: The job., content: {application/json: {schema: {$ref: '#/components/schemas/BatchStatus'}}}}
+  /batch/{batchId}/tasks:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: pageBatchTasks
+      summary: Search and sort a job's tasks
+      parameters:
+        - $ref: '#/components/parameters/ListSearch'
+        - $ref: '#/components/parameters/ListStatus'
+        - $ref: '#/components/parameters/ListSort'
+        - $ref: '#/components/parameters/ListOffset'
+        - $ref: '#/components/parameters/ListLimit'
+      responses:
+        '200': {description: The page., content: {application/json: {schema: {$ref: '#/components/schemas/ResultPage'}}}}
+  /batch/{batchId}/tasks/{taskId}:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+      - {name: taskId, in: path, required: true, schema: {type: string}}
+    delete:
+      operationId: killBatchTask
+      summary: Kill one task, which counts as a failed attempt
+      responses:
+        '202':
+          description: The task is being killed.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
   /batch/{batchId}/retry:
     parameters:
       - {name: batchId, in: path, required: true, schema: {type: string}}
@@ -110,6 +143,7 @@ components:
         skipped: {type: integer}
         outcomes: {type: object, additionalProperties: {type: integer}, description: Failed tasks by cause.}
         createdAt: {type: string, format: date-time}
+        startedAt: {type: string, format: date-time}
         endedAt: {type: string, format: date-time}
         tasksPerSecond: {type: number}
         secondsLeft: {type: number}
@@ -135,6 +169,15 @@ components:
         - {$ref: '#/components/schemas/BatchProgress'}
         - {$ref: '#/components/schemas/StepLinks'}
         - {type: object, required: [name], properties: {name: {type: string}}}
+    BatchStatus:
+      type: object
+      required: [job, why, upstream, downstream]
+      properties:
+        job: {$ref: '#/components/schemas/Batch'}
+        frameworkId: {type: string}
+        why: {type: array, items: {type: string}, description: Why tasks are waiting.}
+        upstream: {type: array, items: {$ref: '#/components/schemas/Batch'}, description: The jobs in its `after`.}
+        downstream: {type: array, items: {$ref: '#/components/schemas/Batch'}, description: Jobs that run after it.}
     SubmittedBatch:
       allOf:
         - {$ref: '#/components/schemas/Batch'}
@@ -215,6 +258,13 @@ components:
         id: {type: string}
         results: {type: array, items: {$ref: '#/components/schemas/Result'}}
         next: {type: integer}
+    ResultPage:
+      allOf:
+        - {$ref: '#/components/schemas/ListPage'}
+        - type: object
+          required: [items]
+          properties:
+            items: {type: array, items: {$ref: '#/components/schemas/Result'}}
     ResultState:
       type: string
       enum: [waiting, live, succeeded, failed, skipped]

@@ -1,0 +1,91 @@
+/** The page of a batch job, a workflow or one of its steps. */
+import { ActionButton, Card, type Fact, Loaded, PageHeader, StatusBadge, type Tab, Tabs, Time } from '../components';
+import { call } from '../data/http';
+import { useData } from '../data/use-data';
+import { KINDS } from '../editor/definitions';
+import { DefinitionView, code, describeResources, pairs } from '../editor/view';
+import { formatDuration } from '../format';
+import { Explain } from '../frameworks/explain';
+import type { Batch, BatchDefinition, BatchStatus } from '../schema';
+import { href, navigate } from '../shell/router';
+import { UsagePlots } from '../usage/plots';
+import { Reasons } from '../workloads/status';
+import { batchPath, retry } from './api';
+import { Progress } from './progress';
+import { Dependencies, Steps } from './steps';
+import { BatchTasks, BatchTimeline } from './tasks';
+
+export function BatchPage({ id }: { id: string }) {
+  const result = useData<BatchStatus>(`${batchPath(id)}/status`);
+  const job = result.data?.job;
+  return (
+    <>
+      <PageHeader
+        title={id}
+        parent={job?.workflow ? [`Workflow ${job.workflow}`, href(['batches', job.workflow])] : KINDS.batch.list}
+        status={job && <StatusBadge status={job.state} />}
+        description={job && [job.steps ? 'Workflow' : 'Batch job', ' · submitted ', <Time iso={job.createdAt} />, job.endedAt && ' · finished ', <Time iso={job.endedAt} />]}
+      >
+        {job && <Controls job={job} />}
+      </PageHeader>
+      <Loaded result={result}>
+        {(status) => (
+          <>
+            <Card title="Progress">
+              <Progress job={status.job} />
+            </Card>
+            <Reasons tone={status.job.live > 0 ? 'info' : 'warn'} sentences={status.why}>
+              <Explain plugin="batch" id={id} />
+            </Reasons>
+            <Tabs label="Job details" tabs={tabs(status)} />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function Controls({ job: { id, state, failed, endedAt, workflow } }: { job: Batch }) {
+  const verb = endedAt ? 'Remove' : 'Cancel';
+  const text = `${endedAt ? '' : 'Running tasks will be killed. '}The job and its results will be deleted.`;
+  return (
+    <>
+      {failed > 0 && <ActionButton label="Retry failed tasks" class="primary" run={() => retry(id, { failed: true })} />}
+      <a class="button" href={href(['create'], { kind: 'batch', from: workflow ?? id })}>
+        Edit a copy
+      </a>
+      {!workflow && state !== 'removing' && (
+        <ActionButton
+          label={verb}
+          class="danger"
+          question={{ title: `${verb} ${id}?`, text, action: `${verb} job` }}
+          run={() => call('DELETE', batchPath(id)).then(() => navigate(['batches']))}
+        />
+      )}
+    </>
+  );
+}
+
+function tabs(status: BatchStatus): Tab[] {
+  const { job, frameworkId, upstream, downstream } = status;
+  const { id, steps } = job;
+  return [
+    ...(steps ? [{ id: 'steps', title: 'Steps', count: steps.length, render: () => <Steps workflow={id} steps={steps} /> }] : []),
+    { id: 'tasks', title: 'Tasks', count: job.tasks, render: () => <BatchTasks job={job} frameworkId={frameworkId} /> },
+    { id: 'timeline', title: 'Timeline', render: () => <BatchTimeline job={job} /> },
+    ...(upstream.length + downstream.length > 0 ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }] : []),
+    ...(job.workflow ? [] : [{ id: 'usage', title: 'Usage', render: () => <UsagePlots kind="batch" workload={id} /> }]),
+    { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} facts={facts} /> },
+  ];
+}
+
+const facts = (job: BatchDefinition): Fact[] => [
+  ['Role', job.role ?? '*'],
+  ['Command', code(job.command)],
+  ['Per task', describeResources(job)],
+  ['Concurrency', job.concurrency],
+  ['Attempts', job.retry?.attempts],
+  ['Time limit', job.timeoutSeconds && formatDuration(job.timeoutSeconds)],
+  ['Environment', pairs(job.env)],
+  ...(job.steps ?? []).map((step): Fact => [`Step ${step.name}`, [code(step.command), <small>{describeResources(step)}</small>]]),
+];

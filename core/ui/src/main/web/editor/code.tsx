@@ -1,0 +1,77 @@
+/** CodeMirror views of JSON. Tab is left unbound, so it moves the focus. */
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { json } from '@codemirror/lang-json';
+import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
+import { unifiedMergeView } from '@codemirror/merge';
+import { searchKeymap } from '@codemirror/search';
+import { EditorState, type Extension } from '@codemirror/state';
+import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
+import { classHighlighter } from '@lezer/highlight';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { styleNonce } from '../shell/nonce';
+import './editor.css';
+import type { Problem } from './problems';
+
+function createView(parent: Element, label: string, doc: string, more: Extension): EditorView {
+  const extensions = [
+    EditorView.cspNonce.of(styleNonce),
+    EditorView.contentAttributes.of({ 'aria-label': label }),
+    EditorView.lineWrapping,
+    lineNumbers(),
+    json(),
+    syntaxHighlighting(classHighlighter),
+    keymap.of([...defaultKeymap, ...searchKeymap]),
+    more,
+  ];
+  return new EditorView({ parent, doc, extensions });
+}
+
+/** Read-only text, shown as a diff if there is an original. */
+export function CodeView({ label, text, original }: { label: string; text: string; original?: string }) {
+  const parent = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const diff = original === undefined ? [] : unifiedMergeView({ original, mergeControls: false, collapseUnchanged: { margin: 3 } });
+    const view = createView(parent.current!, label, text, [EditorState.readOnly.of(true), diff]);
+    return () => view.destroy();
+  }, [label, text, original]);
+  return <div ref={parent} class="code-view" />;
+}
+
+interface EditorProps {
+  text: string;
+  problems: Problem[];
+  /** The cursor moves here whenever this object changes. */
+  selection?: { from: number; to: number };
+  onChange: (text: string) => void;
+}
+
+export function CodeEditor({ text, problems, selection, onChange }: EditorProps) {
+  const parent = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(null);
+  const changed = useRef(onChange);
+  changed.current = (typed) => typed !== text && onChange(typed);
+  useLayoutEffect(() => {
+    view.current = createView(parent.current!, 'Definition', text, [
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      highlightActiveLine(),
+      lintGutter(),
+      keymap.of([...historyKeymap, ...lintKeymap]),
+      EditorView.updateListener.of((update) => update.docChanged && changed.current(update.state.doc.toString())),
+    ]);
+    return () => view.current?.destroy();
+  }, []);
+  useLayoutEffect(() => {
+    const editor = view.current!;
+    if (editor.state.doc.toString() !== text) editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: text } });
+    editor.dispatch(setDiagnostics(editor.state, problems));
+  }, [text, problems]);
+  useLayoutEffect(() => {
+    if (!selection) return;
+    view.current?.dispatch({ selection: { anchor: selection.from, head: selection.to }, scrollIntoView: true });
+    view.current?.focus();
+  }, [selection]);
+  return <div ref={parent} class="code-view editable" />;
+}

@@ -1,0 +1,48 @@
+import { Notice } from '../components';
+import { useData } from '../data/use-data';
+import { CodeView } from './code';
+import type { DefinitionKind, Stored } from './definitions';
+import type { Draft } from './drafts';
+import { merge, pretty } from './json';
+
+interface Props {
+  kind: DefinitionKind;
+  base: Stored;
+  text: string;
+  onResolve: (draft: Draft) => void;
+}
+
+/** Shows what happened to a definition while it was being edited, and offers ways to continue. */
+export function Conflict({ kind, base, text, onResolve }: Props) {
+  const { data: latest, error } = useData<Stored>(kind.readPath(String(base.definition[kind.idField])));
+  if (!latest) {
+    return error && error.status < 500 ? (
+      <Notice tone="warn">
+        This workload was removed while you were editing it.{' '}
+        <button type="button" class="link" onClick={() => onResolve({ text })}>
+          Create it again
+        </button>
+      </Notice>
+    ) : null;
+  }
+  const continueWith = (definition: unknown) => onResolve({ base: latest, text: pretty(definition) });
+  return (
+    <Notice tone="warn">
+      <div class="section">
+        <p>
+          <strong>This definition was changed while you were editing it.</strong> Your edit has not been applied. Merging keeps the changes below,
+          except in fields and lists that you also changed. You can review the result.
+        </p>
+        <CodeView label="Concurrent changes" original={pretty(base.definition)} text={pretty(latest.definition)} />
+        <div class="row">
+          <button type="button" class="primary" onClick={() => continueWith(merge(base.definition, JSON.parse(text), latest.definition))}>
+            Merge with my edit
+          </button>
+          <button type="button" onClick={() => continueWith(latest.definition)}>
+            Discard my edit
+          </button>
+        </div>
+      </div>
+    </Notice>
+  );
+}

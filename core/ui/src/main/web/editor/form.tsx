@@ -1,0 +1,81 @@
+/** The editor of a definition, with its validation results. */
+import { useState } from 'preact/hooks';
+import { Badge, Card, type Tone, confirm, toast } from '../components';
+import { NextRuns } from '../jobs/next-runs';
+import { navigate } from '../shell/router';
+import { CodeEditor } from './code';
+import { Conflict } from './conflict';
+import type { DefinitionKind, Stored } from './definitions';
+import { type Draft, useDraft } from './drafts';
+import { pretty } from './json';
+import type { Problem } from './problems';
+import { ReviewDialog } from './review';
+import { type Validation, useValidation } from './validation';
+
+const STATES: Record<Validation['state'], [Tone, string]> = {
+  checking: ['neutral', 'Checking the definition…'],
+  valid: ['good', 'The master accepts this definition. Nothing changes until you confirm the review.'],
+  invalid: ['bad', 'Fix these problems to continue.'],
+  conflict: ['warn', 'Resolve the conflict to continue.'],
+  offline: ['warn', 'Cannot reach the master. Your edit is kept, and is checked when the master returns.'],
+};
+
+interface Props {
+  kind: DefinitionKind;
+  draftKey: string;
+  initial: Draft;
+  /** Where Cancel leads. */
+  back: string;
+}
+
+export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
+  const { draft, edited, update, discard } = useDraft(draftKey, initial);
+  const { state, problems, preview } = useValidation(kind, draft);
+  const [selection, select] = useState<Problem>();
+  const [reviewed, review] = useState<Stored>();
+  const unchanged = preview && pretty(preview.definition) === pretty(draft.base?.definition);
+  const [tone, advice] = STATES[state];
+
+  const cancel = async () => {
+    if (edited && !(await confirm({ title: 'Discard your changes?', text: 'They have not been applied.', action: 'Discard changes' }))) return;
+    discard();
+    location.hash = back;
+  };
+  const applied = (id: string) => {
+    discard();
+    toast(`${draft.base ? 'Updated' : 'Created'} ${id}.`);
+    navigate([kind.page, id]);
+  };
+  return (
+    <>
+      {state === 'conflict' && draft.base && <Conflict kind={kind} base={draft.base} text={draft.text} onResolve={update} />}
+      <div class="editor-layout">
+        <CodeEditor text={draft.text} problems={problems} selection={selection} onChange={(text) => update({ ...draft, text })} />
+        <div class="stack">
+          <Card title="Validation" actions={<Badge tone={tone}>{state}</Badge>}>
+            <p class="muted" role="status">
+              {unchanged ? 'No changes to apply.' : advice}
+            </p>
+            {problems.map((problem) => (
+              <button type="button" class={`editor-problem tone-${problem.severity === 'error' ? 'bad' : 'warn'}`} onClick={() => select({ ...problem })}>
+                {problem.where && <code>{problem.where}</code>} {problem.message}
+              </button>
+            ))}
+            <div class="row">
+              <button type="button" class="primary" disabled={!preview || unchanged} onClick={() => review(preview)}>
+                Review
+              </button>
+              <button type="button" onClick={cancel}>
+                Cancel
+              </button>
+            </div>
+          </Card>
+          {preview?.nextSlots && <NextRuns slots={preview.nextSlots} />}
+        </div>
+      </div>
+      {reviewed && (
+        <ReviewDialog kind={kind} draft={draft} preview={reviewed} onApplied={applied} onConflict={() => update({ ...draft })} onClose={() => review(undefined)} />
+      )}
+    </>
+  );
+}

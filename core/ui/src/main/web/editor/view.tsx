@@ -1,0 +1,53 @@
+/** Read-only views of definitions. */
+import { Card, type Fact, Facts, Loaded, lazy } from '../components';
+import { useData } from '../data/use-data';
+import { formatResource } from '../format';
+import { href } from '../shell/router';
+import { KINDS, type Stored } from './definitions';
+import { pretty } from './json';
+
+export const CodeView = lazy(() => import('./code').then((module) => module.CodeView));
+
+export interface Requested {
+  cpus?: number;
+  mem?: number;
+  disk?: number;
+  gpus?: number;
+  resources?: Record<string, number>;
+}
+
+export function describeResources({ cpus, mem, disk, gpus, resources }: Requested): string {
+  return Object.entries({ cpus, mem, disk, gpus, ...resources })
+    .flatMap(([name, value]) => (value ? `${formatResource(name, value)} ${name === 'mem' ? 'memory' : name}` : []))
+    .join(', ');
+}
+
+export const code = (text: string | undefined) => text && <code>{text}</code>;
+
+/** One NAME=VALUE per line, or nothing if there are none. */
+export function pairs(values: Record<string, unknown> = {}) {
+  const lines = Object.entries(values).map(([name, value]) => <p>{code(`${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`)}</p>);
+  return lines.length > 0 && lines;
+}
+
+/** Reads the definition once. Give it a key that changes with the definition. */
+export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KINDS; id: string; facts: (definition: D) => Fact[] }) {
+  const result = useData<Stored<D>>(KINDS[kind].readPath(id), { intervalMillis: Infinity });
+  const clone = (
+    <a class="button small" href={href(['create'], { kind, from: id })}>
+      Clone
+    </a>
+  );
+  return (
+    <Loaded result={result}>
+      {({ definition }) => (
+        <div class="columns definition" data-testid="definition">
+          <Card title="Summary" actions={clone}>
+            <Facts items={facts(definition)} />
+          </Card>
+          <CodeView label="Current definition" text={pretty(definition)} />
+        </div>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,88 @@
+import { Search } from 'lucide';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { ActionButton, Icon } from '../components';
+import { useStore } from '../data/store';
+import { formatBytes, formatNumber, plural } from '../format';
+import { useQuery } from '../shell/router';
+import { type Place, download, readChunk } from '../tasks/api';
+import { LogLine, parseLines, searchPattern } from './lines';
+import './logs.css';
+import { LogReader, type LogState } from './reader';
+
+const END_MARGIN_PIXELS = 40;
+
+function describe({ excerpt, fileSize, firstOffset, following, skipped, error }: LogState): string {
+  if (error) return following ? `${error} Retrying…` : error;
+  if (fileSize === undefined) return 'Loading…';
+  const parts = [
+    following ? 'Following' : 'Paused',
+    `${formatBytes(excerpt.bytes.length)} of ${formatBytes(fileSize)} loaded`,
+    skipped && 'skipped ahead to keep up with the output',
+    firstOffset > 0 && `the agent has deleted the first ${formatBytes(firstOffset)}`,
+  ];
+  return parts.filter(Boolean).join(' · ');
+}
+
+/** Shows and follows one file of a sandbox. The children start the toolbar. */
+export function LogViewer({ place, path, children }: { place: Place; path: string; children?: ComponentChildren }) {
+  const reader = useMemo(() => new LogReader((offset, length) => readChunk(place, path, offset, length)), [place.taskId, place.agentId, path]);
+  const state = useStore(reader.state);
+  const { excerpt, following, firstOffset, fileSize } = state;
+  const [search, setSearch] = useQuery('find');
+  const [wrap, setWrap] = useState(true);
+  const pane = useRef<HTMLDivElement>(null);
+  const scrolledTo = useRef(0);
+  const lines = useMemo(() => parseLines(excerpt), [excerpt]);
+  const rows = useMemo(() => {
+    const pattern = searchPattern(search);
+    return lines.filter((line) => pattern.test(line.plain)).map((line) => <LogLine key={line.offset} line={line} search={search} />);
+  }, [lines, search]);
+
+  useLayoutEffect(() => {
+    void reader.start();
+    return () => reader.stop();
+  }, [reader]);
+  useLayoutEffect(() => {
+    if (!following) return;
+    pane.current!.scrollTop = pane.current!.scrollHeight;
+    scrolledTo.current = pane.current!.scrollTop;
+  }, [rows, following, wrap]);
+
+  const pauseIfScrolledUp = () => {
+    const { scrollTop, scrollHeight, clientHeight } = pane.current!;
+    if (following && scrollTop < Math.min(scrolledTo.current, scrollHeight - clientHeight) - END_MARGIN_PIXELS) reader.follow(false);
+  };
+  const loadEarlier = async () => {
+    const top = pane.current?.firstElementChild;
+    await reader.loadEarlier();
+    requestAnimationFrame(() => top instanceof HTMLElement && pane.current?.scrollTo(0, top.offsetTop - pane.current.clientHeight / 2));
+  };
+  return (
+    <div class="section">
+      <div class="row">
+        {children}
+        <div class="search-box">
+          <Icon icon={Search} />
+          <input type="search" aria-label="Search loaded lines" placeholder="Search loaded lines" maxLength={200} value={search} onInput={(event) => setSearch(event.currentTarget.value)} />
+        </div>
+        <span class="muted spacer">{search && `${formatNumber(rows.length)} of ${plural(lines.length, 'line')}`}</span>
+        <label class="log-option">
+          <input type="checkbox" checked={following} onChange={() => reader.follow(!following)} /> Follow
+        </label>
+        <label class="log-option">
+          <input type="checkbox" checked={wrap} onChange={() => setWrap(!wrap)} /> Wrap
+        </label>
+        <button type="button" disabled={excerpt.offset <= firstOffset} onClick={loadEarlier}>
+          Load earlier
+        </button>
+        <ActionButton label="Download" run={() => download(place, path)} />
+      </div>
+      <div ref={pane} class={wrap ? 'log wrap' : 'log'} role="log" aria-live="off" aria-label={path} tabIndex={0} data-testid="tail" onScroll={pauseIfScrolledUp}>
+        {rows}
+        {rows.length === 0 && fileSize !== undefined && <p>{search ? 'No loaded line matches.' : 'This file is empty.'}</p>}
+      </div>
+      <small data-testid="log-status">{describe(state)}</small>
+    </div>
+  );
+}

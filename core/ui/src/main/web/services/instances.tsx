@@ -1,0 +1,90 @@
+/** The instances of an app or pod and its recent exits, each above the output of one task. */
+import { Badge, ClientTable, type Column, ExternalLink, ServerTable, StatusBadge, Time } from '../components';
+import { useData } from '../data/use-data';
+import { formatTime, shortTaskId } from '../format';
+import { href } from '../shell/router';
+import { KillButton } from '../tasks/kill';
+import { OutputButton, OutputPanel, TaskLink } from '../tasks/output';
+import { type Exit, type Instance, type Service, servicePath } from './api';
+import './instances.css';
+
+function Addresses({ instance: { ip, host, ports, status } }: { instance: Instance }) {
+  const address = ip.includes(':') ? `[${ip}]` : ip || host;
+  return (
+    <>
+      {(status === 'staging' ? [] : ports).filter(Boolean).map((port) => (
+        <div>
+          <ExternalLink url={`http://${address}:${port}`}>{`${address}:${port}`}</ExternalLink>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function Containers({ instance: { id, agentId, tasks }, frameworkId }: { instance: Instance; frameworkId?: string }) {
+  return (
+    <div class="containers">
+      {tasks.map((task) => (
+        <>
+          <TaskLink frameworkId={frameworkId} taskId={task.id} agentId={agentId}>
+            {task.id.slice(id.length + 1).replace(/\.\d+$/, '')}
+          </TaskLink>
+          <StatusBadge status={task.state} />
+          <OutputButton taskId={task.id} agentId={agentId} />
+        </>
+      ))}
+    </div>
+  );
+}
+
+export function Instances({ service: { id, kind, frameworkId, lastExits } }: { service: Service }) {
+  const oldest = useData<{ items: Instance[] }>(servicePath('instances', id, { limit: 1 })).data?.items;
+  const firstTask = ({ tasks, agentId }: Instance) => ({ taskId: tasks[0]!.id, agentId });
+  const pod = kind === 'pod';
+  const columns: Column<Instance>[] = [
+    {
+      id: 'id',
+      title: 'Instance',
+      sortable: true,
+      cell: (row) => (pod ? <span title={row.id}>{row.id.replace(/instance-([^.]{8})[^.]*$/, '$1')}</span> : <TaskLink frameworkId={frameworkId} {...firstTask(row)} />),
+    },
+    { id: 'status', title: 'Status', sortable: true, cell: (row) => <StatusBadge status={row.status} /> },
+    ...(pod ? [{ id: 'containers', title: 'Containers', cell: (row: Instance) => <Containers instance={row} frameworkId={frameworkId} /> }] : []),
+    { id: 'version', title: 'Version', sortable: true, cell: (row) => <span title={formatTime(row.version)}>{row.outdated ? <Badge tone="warn">old</Badge> : 'current'}</span> },
+    { id: 'host', title: 'Agent', sortable: true, cell: (row) => <a href={href(['agents', row.agentId])}>{row.host}</a> },
+    { id: 'address', title: 'Address', cell: (row) => <Addresses instance={row} /> },
+    { id: 'stagedAt', title: 'Launched', sortable: true, cell: (row) => <Time iso={row.stagedAt} /> },
+    {
+      id: 'actions',
+      title: 'Actions',
+      numeric: true,
+      cell: (row) => (
+        <>
+          {!pod && <OutputButton {...firstTask(row)} />} <KillButton small kind={kind} workload={id} taskId={firstTask(row).taskId} />
+        </>
+      ),
+    },
+  ];
+  return (
+    <>
+      <ServerTable title="Instances" path={servicePath('instances', id)} columns={columns} rowKey={(row) => row.id} defaultSort="stagedAt" empty="No instances are running." />
+      <OutputPanel frameworkId={frameworkId} fallback={oldest && (oldest[0] ? firstTask(oldest[0]) : lastExits[0])} />
+    </>
+  );
+}
+
+export function Exits({ service: { frameworkId, lastExits } }: { service: Service }) {
+  const columns: Column<Exit>[] = [
+    { id: 'task', title: 'Task', value: (exit) => exit.taskId, cell: (exit) => <TaskLink frameworkId={frameworkId} {...exit} /> },
+    { id: 'state', title: 'Status', value: (exit) => exit.state, cell: (exit) => <StatusBadge status={exit.state} /> },
+    { id: 'cause', title: 'Cause', value: (exit) => exit.sentence.replace(exit.taskId, shortTaskId) },
+    { id: 'at', title: 'Exited', value: (exit) => exit.at, cell: (exit) => <Time iso={exit.at} /> },
+    { id: 'actions', title: 'Actions', numeric: true, cell: (exit) => <OutputButton {...exit} /> },
+  ];
+  return (
+    <>
+      <ClientTable title="Exits" prefix="exits." columns={columns} rows={lastExits} rowKey={(exit) => exit.taskId} defaultSort="-at" empty="No task has exited unexpectedly." />
+      <OutputPanel frameworkId={frameworkId} fallback={lastExits[0]} />
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+/** Links to tasks, and the panel that shows one task's sandbox below a table. The chosen task is kept in the URL. */
+import type { ComponentChildren } from 'preact';
+import { Card } from '../components';
+import { shortTaskId } from '../format';
+import { href, setQuery, useRoute } from '../shell/router';
+import type { Place } from './api';
+import { Sandbox } from './sandbox';
+
+const PANEL_ID = 'task-output';
+
+export const taskHref = ({ frameworkId, taskId, agentId }: Partial<Place>): string | undefined =>
+  frameworkId && taskId && href(['tasks', frameworkId, taskId], { agent: agentId });
+
+/** Plain text if the task has not been launched. */
+export function TaskLink({ children, ...place }: Partial<Place> & { children?: ComponentChildren }) {
+  const target = taskHref(place);
+  const text = children ?? shortTaskId(place.taskId ?? '');
+  return target ? <a href={target} title={place.taskId}>{text}</a> : <>{text}</>;
+}
+
+export function OutputButton({ taskId, agentId }: Partial<Place>) {
+  const show = () => {
+    setQuery({ task: taskId, agent: agentId, view: undefined, file: undefined, dir: undefined });
+    requestAnimationFrame(() => {
+      const panel = document.getElementById(PANEL_ID);
+      panel?.focus();
+      panel?.scrollIntoView({ block: 'nearest' });
+    });
+  };
+  return taskId && agentId ? (
+    <button type="button" class="small" aria-label={`Logs of ${taskId}`} onClick={show}>
+      Logs
+    </button>
+  ) : null;
+}
+
+export function OutputPanel({ frameworkId, fallback }: { frameworkId?: string; fallback?: Partial<Place> }) {
+  const { query } = useRoute();
+  const taskId = query.get('task') ?? fallback?.taskId;
+  const agentId = query.get('agent') ?? fallback?.agentId;
+  if (!frameworkId || !taskId || !agentId) return null;
+  const place = { frameworkId, taskId, agentId };
+  return (
+    <div id={PANEL_ID} tabIndex={-1}>
+      <Card title={`Output of ${shortTaskId(taskId)}`} actions={<TaskLink {...place}>Open task</TaskLink>}>
+        <Sandbox key={taskId} place={place} />
+      </Card>
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+/** The page of a task. Its sandbox stays readable after the master has dropped its record. */
+import { useRef } from 'preact/hooks';
+import { Card, ClientTable, type Column, Empty, Facts, Loaded, Notice, PageHeader, StatusBadge, type Tab, Tabs, Time, lazy } from '../components';
+import { useData } from '../data/use-data';
+import { code, describeResources, pairs } from '../editor/view';
+import { formatTime, humanize, shortTaskId } from '../format';
+import type { TaskDetail, TaskEvent } from '../schema';
+import { workloadHref } from '../shell/links';
+import { href, useQuery } from '../shell/router';
+import { TaskUsage } from '../usage/task';
+import { taskPath } from './api';
+import { KillButton, isActive } from './kill';
+import { sandboxTabs } from './sandbox';
+
+const TaskTerminal = lazy(() => import('../terminal/view').then((module) => module.TaskTerminal));
+
+export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId: string }) {
+  const result = useData<TaskDetail>(taskPath(frameworkId, taskId));
+  const task = result.data;
+  const knownAgent = useRef(useQuery('agent')[0]);
+  const agentId = (knownAgent.current = task?.agentId ?? knownAgent.current);
+  const active = task !== undefined && isActive(task);
+  const tabs: Tab[] = [
+    ...sandboxTabs({ frameworkId, taskId, agentId }),
+    { id: 'events', title: 'Events', render: () => <Events events={task?.events ?? []} /> },
+    { id: 'usage', title: 'Usage', render: () => (active ? <TaskUsage frameworkId={frameworkId} taskId={taskId} /> : <Empty>Usage is measured only while a task runs.</Empty>) },
+    { id: 'terminal', title: 'Terminal', render: () => <TaskTerminal path={taskPath(frameworkId, taskId)} available={active} /> },
+  ];
+  return (
+    <>
+      <PageHeader
+        title={shortTaskId(taskId)}
+        parent={task?.kind && task.workload ? [task.workload, workloadHref(task.kind, task.workload)] : ['Tasks', '#/tasks']}
+        status={task && <StatusBadge status={task.status} />}
+        description={task?.message}
+      >
+        {active && <KillButton kind={task.kind} workload={task.workload} taskId={taskId} />}
+      </PageHeader>
+      {agentId && result.error?.status === 404 ? (
+        <Notice tone="info">The master has no record of this task. Its logs and files remain until the agent deletes the sandbox.</Notice>
+      ) : (
+        <Loaded result={result}>{(loaded) => <Details task={loaded} />}</Loaded>
+      )}
+      {agentId && <Tabs label="Task details" tabs={tabs} />}
+    </>
+  );
+}
+
+function Details({ task }: { task: TaskDetail }) {
+  return (
+    <div class="columns">
+      <Card>
+        <Facts
+          items={[
+            ['ID', code(task.id)],
+            ['Agent', <a href={href(['agents', task.agentId])}>{task.hostname}</a>],
+            ['Framework', [<a href={href(['frameworks', task.frameworkId])}>{task.framework}</a>, ', ', <a href={href(['roles', task.role])}>role {task.role}</a>]],
+            ['Executor', task.executorId],
+            ['Started', task.startedAt && <Time iso={task.startedAt} />],
+          ]}
+        />
+      </Card>
+      <Card>
+        <Facts
+          items={[
+            ['Command', code(task.command)],
+            ['Image', code(task.image)],
+            ['Resources', describeResources({ resources: task.resources })],
+            ['Ports', task.ports?.replace(/\b(\d+)-\1\b/g, '$1').replace(/[[\]]/g, '')],
+            ['Labels', pairs(task.labels)],
+          ]}
+        />
+      </Card>
+    </div>
+  );
+}
+
+function Events({ events }: { events: TaskEvent[] }) {
+  const columns: Column<TaskEvent>[] = [
+    { id: 'at', title: 'Time', value: (event) => events.indexOf(event), cell: (event) => [formatTime(event.at), <small><Time iso={event.at} /></small>] },
+    { id: 'state', title: 'Status', value: (event) => event.state, cell: (event) => <StatusBadge status={event.healthy === false && event.state === 'TASK_RUNNING' ? 'unhealthy' : event.state} /> },
+    { id: 'message', title: 'Event', value: (event) => event.message },
+    { id: 'reason', title: 'Details', value: (event) => [event.exit, humanize(event.reason ?? '')].filter(Boolean).join(', ') },
+  ];
+  return <ClientTable title="Events" prefix="events." columns={columns} rows={events} rowKey={(event) => events.indexOf(event)} defaultSort="-at" empty="No events are recorded." />;
+}

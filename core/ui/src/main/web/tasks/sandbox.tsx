@@ -1,0 +1,85 @@
+/** The logs and files of a task. */
+import { File, Folder } from 'lucide';
+import { ActionButton, ClientTable, type Column, Icon, Loaded, type Tab, Tabs, Time } from '../components';
+import { useData } from '../data/use-data';
+import { formatBytes } from '../format';
+import { LogViewer } from '../logs/viewer';
+import type { FileEntry, FileList } from '../schema';
+import { setQuery, useQuery } from '../shell/router';
+import { type Place, baseName, download, sandboxPath } from './api';
+
+export const sandboxTabs = (place: Place): Tab[] => [
+  { id: 'logs', title: 'Logs', render: () => <Logs place={place} /> },
+  { id: 'files', title: 'Files', render: () => <Files place={place} /> },
+];
+
+export const Sandbox = ({ place }: { place: Place }) => <Tabs label="Sandbox" param="view" tabs={sandboxTabs(place)} />;
+
+function Logs({ place }: { place: Place }) {
+  const [stream, setStream] = useQuery('stream', 'stdout');
+  return (
+    <LogViewer place={place} path={stream}>
+      <div class="segmented" role="group" aria-label="Stream">
+        {['stdout', 'stderr'].map((name) => (
+          <button type="button" aria-pressed={name === stream} onClick={() => setStream(name)}>
+            {name}
+          </button>
+        ))}
+      </div>
+    </LogViewer>
+  );
+}
+
+const openDirectory = (dir: string) => setQuery({ dir, file: undefined, 'files.q': undefined, 'files.page': undefined });
+
+function Files({ place }: { place: Place }) {
+  const [directory] = useQuery('dir');
+  const [file] = useQuery('file');
+  const names = directory.split('/').filter(Boolean);
+  return (
+    <>
+      <nav class="row" aria-label="Path">
+        {['Sandbox', ...names].map((name, depth) => (
+          <>
+            <button type="button" class="link" onClick={() => openDirectory(names.slice(0, depth).join('/'))}>
+              {name}
+            </button>
+            <span class="muted">/</span>
+          </>
+        ))}
+        <strong>{baseName(file)}</strong>
+      </nav>
+      {file ? <LogViewer place={place} path={file} /> : <Directory place={place} path={directory} />}
+    </>
+  );
+}
+
+function Directory({ place, path }: { place: Place; path: string }) {
+  const result = useData<FileList>(sandboxPath('files', place, path), { intervalMillis: 5_000 });
+  const columns: Column<FileEntry>[] = [
+    {
+      id: 'name',
+      title: 'Name',
+      value: (entry) => baseName(entry.path),
+      cell: (entry) => (
+        <button type="button" class="link" onClick={() => (entry.directory ? openDirectory(entry.path) : setQuery({ file: entry.path, find: undefined }))}>
+          <Icon icon={entry.directory ? Folder : File} />
+          {baseName(entry.path) + (entry.directory ? '/' : '')}
+        </button>
+      ),
+    },
+    { id: 'size', title: 'Size', numeric: true, value: (entry) => (entry.directory ? 0 : entry.size), cell: (entry) => !entry.directory && formatBytes(entry.size) },
+    { id: 'modified', title: 'Modified', value: (entry) => entry.modifiedMillis, cell: (entry) => <Time iso={new Date(entry.modifiedMillis).toJSON()} /> },
+    {
+      id: 'actions',
+      title: 'Actions',
+      numeric: true,
+      cell: (entry) => !entry.directory && <ActionButton label={`Download ${baseName(entry.path)}`} class="small" run={() => download(place, entry.path)}>Download</ActionButton>,
+    },
+  ];
+  return (
+    <Loaded result={result}>
+      {({ files }) => <ClientTable title="Files" prefix="files." columns={columns} rows={files} rowKey={(entry) => entry.path} defaultSort="name" empty="This directory is empty." />}
+    </Loaded>
+  );
+}

@@ -1,0 +1,29 @@
+/** The status of a service, cron job or batch job, and the reasons for it. */
+import type { ComponentChildren } from 'preact';
+import { Notice, StatusBadge, type Tone } from '../components';
+import { withQuery } from '../data/http';
+import { useData } from '../data/use-data';
+import { formatTime } from '../format';
+import type { WorkloadPage } from '../schema';
+
+/** The status that the lists show for a workload. */
+export function WorkloadStatus({ kind, id }: { kind: string; id: string }) {
+  const row = useData<WorkloadPage>(withQuery('/moorage/v1/lists/workloads', { kind, prefix: id, limit: 1 })).data?.items[0];
+  return row?.id === id ? <StatusBadge status={row.status} /> : null;
+}
+
+/** A scheduler's explanation, with its times in the browser's time zone. The children are actions. */
+export function Reasons({ tone, sentences, children }: { tone: Tone; sentences: string[]; children?: ComponentChildren }) {
+  return sentences.length === 0 ? null : (
+    <Notice tone={tone}>
+      <div class="row" data-testid="why">
+        <div class="spacer">
+          {sentences.map((sentence) => (
+            <p>{sentence.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime)}</p>
+          ))}
+        </div>
+        {children}
+      </div>
+    </Notice>
+  );
+}
