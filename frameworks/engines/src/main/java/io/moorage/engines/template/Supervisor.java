@@ -79,9 +79,14 @@ public final class Supervisor {
 
     /** Returns the check that reads the report. It runs less often in a container, where each run is a Docker exec. */
     public static CheckInfo check(TaskSpec task) {
-        var command = CommandInfo.shell(
-                        "read -r code <\"${MESOS_SANDBOX:-.}/.engine/status\" || code=1; exit $code", Map.of())
-                .as(task.user());
+        // While the engine starts, the check waits for a change, so that readiness is not delayed by a whole interval.
+        var command = CommandInfo.shell("""
+                tries=50
+                while read -r code <"${MESOS_SANDBOX:-.}/.engine/status" || code=1; [ $code = 1 ] && [ $((tries -= 1)) != 0 ]; do
+                  sleep 0.1
+                done
+                exit $code
+                """, Map.of()).as(task.user());
         return new CheckInfo(
                 new HealthCheck.Command(command),
                 Duration.ofMillis(100),
