@@ -86,6 +86,7 @@ public final class KeeperProcess {
                 "-Xss256k",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:CompileThresholdScaling=0.1", // early launches would otherwise run in the interpreter
                 "-XX:ReservedCodeCacheSize=16m",
                 "-XX:MaxMetaspaceSize=32m",
                 "-XX:MaxDirectMemorySize=4m",
