@@ -14,13 +14,13 @@ public final class SandboxLayout {
 
     /** The directory of all runs of a task. */
     public static String runs(String workDir, AgentId agentId, FrameworkId frameworkId, TaskId taskId) {
-        return "%s/slaves/%s/frameworks/%s/executors/%s/runs"
-                .formatted(workDir, agentId.value(), frameworkId.value(), taskId.value());
+        return workDir + "/slaves/" + agentId.value() + "/frameworks/" + frameworkId.value() + "/executors/"
+                + taskId.value() + "/runs";
     }
 
     /** The only directory of one run. */
     public static String sandbox(
             String workDir, AgentId agentId, FrameworkId frameworkId, TaskId taskId, ContainerId containerId) {
-        return "%s/%s".formatted(runs(workDir, agentId, frameworkId, taskId), containerId.value());
+        return runs(workDir, agentId, frameworkId, taskId) + "/" + containerId.value();
     }
 }

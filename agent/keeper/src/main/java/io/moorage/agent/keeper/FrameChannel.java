@@ -1,7 +1,10 @@
 package io.moorage.agent.keeper;
 
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -17,12 +20,14 @@ final class FrameChannel implements AutoCloseable {
     /** A whole LIST of long ids, or some ten thousand events. */
     static final int UNSENT_BYTES_MAX = 2 << 20;
 
+    private static final int BUFFER_BYTES = 16 * 1024;
     private static final byte[] END = new byte[0];
 
     private final SocketChannel socket;
     private final BlockingQueue<byte[]> unsent = new LinkedBlockingQueue<>();
     private final AtomicInteger unsentBytes = new AtomicInteger();
     private final ByteBuffer lengthIn = ByteBuffer.allocate(Integer.BYTES);
+    private final ByteBuffer received = ByteBuffer.allocate(BUFFER_BYTES).flip();
     private final Thread writer;
 
     FrameChannel(SocketChannel socket, String name) {
@@ -61,25 +66,32 @@ final class FrameChannel implements AutoCloseable {
 
     private boolean fill(ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining()) {
-            if (socket.read(buffer) < 0) {
-                return false;
+            if (!received.hasRemaining()) {
+                int count = socket.read(received.clear());
+                received.flip();
+                if (count < 0) {
+                    return false;
+                }
             }
+            int count = Math.min(buffer.remaining(), received.remaining());
+            buffer.put(received.array(), received.position(), count);
+            received.position(received.position() + count);
         }
         return true;
     }
 
     private void writeOut() {
         try {
+            var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(socket), BUFFER_BYTES));
             for (byte[] body = unsent.take(); body != END; body = unsent.take()) {
-                ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + body.length)
-                        .putInt(body.length)
-                        .put(body)
-                        .flip();
-                while (frame.hasRemaining()) {
-                    socket.write(frame);
+                out.writeInt(body.length);
+                out.write(body);
+                if (unsent.isEmpty()) {
+                    out.flush();
                 }
-                unsentBytes.addAndGet(-frame.limit());
+                unsentBytes.addAndGet(-Integer.BYTES - body.length);
             }
+            out.flush();
             socket.close();
         } catch (IOException e) {
             unsent.clear(); // the peer is gone; it stays open for the reader, for whom a farewell may be left

@@ -50,7 +50,11 @@ public record CapabilityGate(Function<Object, Set<String>> required, Supplier<Se
     public Optional<String> registryProblem(List<Change> changes) {
         for (var change : changes) {
             if (change instanceof DurableChange) {
-                var missing = Capabilities.missing(required.apply(change), masters.get());
+                var needed = required.apply(change);
+                if (needed.isEmpty()) {
+                    continue;
+                }
+                var missing = Capabilities.missing(needed, masters.get());
                 if (!missing.isEmpty()) {
                     return Optional.of("not every master has advertised the capabilities %s".formatted(missing));
                 }

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.ContainerId;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -23,7 +24,9 @@ record CgroupDirectory(Path base) {
     }
 
     static void write(Path file, long value) throws IOException {
-        Files.writeString(file, Long.toString(value));
+        try (var out = new FileOutputStream(file.toString())) {
+            out.write(Long.toString(value).getBytes(StandardCharsets.US_ASCII));
+        }
     }
 
     /** The value after a key in a file of lines "key value"; 0 if there is none. */
@@ -85,6 +88,9 @@ record CgroupDirectory(Path base) {
     }
 
     void remove(ContainerId containerId) throws IOException {
+        if (of(containerId).toFile().delete()) {
+            return;
+        }
         for (Path cgroup : tree(containerId)) {
             Files.deleteIfExists(cgroup);
         }

@@ -29,7 +29,9 @@ public final class ContainerUsage {
     private static final List<String> NET = List.of("bytes", "packets", "errors", "dropped");
     private static final int NET_SENT = 8;
 
-    private final List<String> mounts = lines(PROC.resolve("self/mountinfo"));
+    private final List<String> mounts = lines(PROC.resolve("self/mountinfo")).stream()
+            .filter(line -> line.contains(" - cgroup"))
+            .toList();
     private final CgroupMounts ours = new CgroupMounts(mounts, lines(PROC.resolve("self/cgroup")));
     /** By their parents; empty until it is needed. */
     private Map<Long, List<Process>> processes = Map.of();

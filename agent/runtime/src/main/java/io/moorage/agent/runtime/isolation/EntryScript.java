@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -45,13 +46,20 @@ final class EntryScript {
         return prefix;
     }
 
+    /** Returns the files that a prefix writes, or empty if it does anything else. */
+    static Optional<List<String>> files(List<String> prefix) {
+        return prefix.indexOf("enter-cgroup") == 3 && prefix.indexOf("--") == prefix.size() - 1
+                ? Optional.of(prefix.subList(4, prefix.size() - 1))
+                : Optional.empty();
+    }
+
     private static String script(Map<String, String> environment) {
         var restore = new StringBuilder();
         for (String name : OF_SHELLS) {
             restore.append(
                     environment.containsKey(name)
                             ? "%1$s=$1; export %1$s; shift\n".formatted(name)
-                            : "unset %s\n".formatted(name));
+                            : "unset " + name + "\n");
         }
         return ENTER + restore + "exec \"$@\"\n";
     }

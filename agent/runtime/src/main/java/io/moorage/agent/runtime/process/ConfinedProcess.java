@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.runtime.HandedOver;
+import io.moorage.agent.runtime.isolation.ShellEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,11 +46,18 @@ record ConfinedProcess(ProcessHandle handle) {
             return !argv.isEmpty()
                     && argv.indexOf("enter-cgroup") != 3
                     && strings("environ").stream().noneMatch(entry -> entry.startsWith(HandedOver.CARRIER))
+                    && joinedCgroups()
                     && argv.equals(strings("cmdline"))
                     && handle.isAlive();
         } catch (IOException exited) {
             return false;
         }
+    }
+
+    private boolean joinedCgroups() throws IOException {
+        var script = environment().get(ShellEntry.VARIABLE);
+        return script == null
+                || ShellEntry.finished(script, Files.readAllLines(directory().resolve("cgroup")));
     }
 
     /** Returns its initial environment, which includes what isolators added. */

@@ -293,7 +293,9 @@ public final class ProcessContainerizer implements Containerizer {
 
     private void finish(Container container, ExitStatus status) {
         endProcesses(container, FirstProcess.ENDED, () -> {
-            stopMarkers.remove(container.id());
+            if (stopMarkers.contains(container.id())) {
+                stopMarkers.remove(container.id());
+            }
             var event = exited(container.id(), status);
             turns.post(() -> {
                 container.moveTo(Container.Stage.EXITED);
@@ -307,9 +309,9 @@ public final class ProcessContainerizer implements Containerizer {
         var errors = wrapperErrors.take(id);
         var reason = Optional.of(StatusReason.COMMAND_EXECUTOR_FAILED)
                 .filter(failed -> !errors.isEmpty() && !status.equals(new ExitStatus.Exited(0)));
-        return isolators
-                .limitation(id)
-                .filter(limitation -> !status.equals(new ExitStatus.Exited(0)))
+        return Optional.of(id)
+                .filter(failed -> !status.equals(new ExitStatus.Exited(0)))
+                .flatMap(isolators::limitation)
                 .map(limitation -> new ContainerEvent.Exited(id, limitation.exit(), limitation.sentence()))
                 .orElseGet(() -> new ContainerEvent.Exited(
                         id, Container.exit(status), Container.sentence(status) + errors, reason));

@@ -5,6 +5,7 @@ import io.moorage.agent.keeper.LaunchToken;
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.isolation.CgroupMembership;
+import io.moorage.agent.runtime.isolation.ShellEntry;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -60,7 +61,7 @@ final class ProcessExec implements ExecProcess {
             throws IOException {
         var environment = new TreeMap<>(container.environment());
         environment.putAll(task.environment());
-        environment.keySet().removeAll(Set.of("PWD", "OLDPWD", "SHLVL", "_"));
+        environment.keySet().removeAll(Set.of("PWD", "OLDPWD", "SHLVL", "_", ShellEntry.VARIABLE));
 
         environment.putAll(request.environment());
         environment.putAll(marker.variables());

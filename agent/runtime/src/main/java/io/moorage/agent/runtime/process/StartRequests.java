@@ -6,6 +6,7 @@ import io.moorage.agent.keeper.StartRequest;
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.isolation.ShellEntry;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
@@ -105,6 +106,13 @@ final class StartRequests {
         if (wrapped) {
             variables.put("PATH", MountNamespace.PATH);
         }
+        var entry = container.task().command().shell()
+                        && user.isEmpty()
+                        && !wrapped
+                        && isolation.commandPrefix().isEmpty()
+                ? ShellEntry.replacing(isolation.execPrefix())
+                : Optional.<String>empty();
+        entry.ifPresent(script -> variables.put(ShellEntry.VARIABLE, script));
         // Another user opens its own output files.
         var sandbox = Path.of(container.sandbox());
         var stderr = user.isEmpty()
@@ -113,7 +121,7 @@ final class StartRequests {
         return new StartRequest(
                 new KeeperTaskId(container.containerId().value()),
                 new LaunchToken(container.token()),
-                argv,
+                entry.isPresent() ? ShellEntry.argv(container.task().command().value()) : argv,
                 variables,
                 sandbox,
                 user.isPresent() ? NOWHERE : sandbox.resolve("stdout"),
