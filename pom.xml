@@ -80,6 +80,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.18</slf4j.version>
     <logback.version>1.6.6</logback.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <jspecify.version>1.0.0</jspecify.version>
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
@@ -261,6 +262,24 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <!-- The Prometheus text format, and JVM metrics under the names that existing dashboards expect. -->
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+        <version>${prometheus.version}</version>
+        <exclusions>
+          <!-- Only exemplars need a tracer. -->
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-tracer-initializer</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Readable assertions and their failure texts. -->
       <dependency>

@@ -16,6 +16,7 @@ TABLE
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
+prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
 vm         | is_x86_64        | -                  | -             | an x86-64 host (the guest runs this host's Java)
@@ -35,6 +36,22 @@ engine_tools_there() {
 }
 
 isolation_tools_there() { [ -x /usr/lib/cni/bridge ] && hash bwrap ip iptables busybox curl 2>/dev/null; }
+
+# Unpacks Debian's package, because installing it would start a service that listens on every address.
+find_prometheus() {
+  local directory=$root/.build/prometheus package
+  if hash prometheus promtool 2>/dev/null || [ -x "$directory/usr/bin/promtool" ]; then return; fi
+  may_install || return 1
+  say "moor: unpacking Prometheus into .build/prometheus (log: .build/setup.log)."
+  apt_update_once
+  mkdir -p "$directory"
+  # Newer distributions package promtool separately.
+  for package in prometheus promtool; do
+    [ -x "$directory/usr/bin/$package" ] ||
+      (cd "$directory" && apt-get download "$package" && dpkg -x "$package"_*.deb . && rm "$package"_*.deb) \
+        >>"$root/.build/setup.log" 2>&1 || return 1
+  done
+}
 
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
 

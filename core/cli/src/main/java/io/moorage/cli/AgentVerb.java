@@ -103,6 +103,7 @@ final class AgentVerb extends HostVerb {
 
     @Override
     ExitCode run() throws InterruptedException {
+        applyLogFormat();
         var dialled = masters();
         var agent = RunningAgent.start(
                 surroundings(),

@@ -4,6 +4,7 @@ import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.endpoints.logging.JsonLogs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,11 +29,24 @@ abstract class HostVerb extends Verb {
     @Option(names = "--insecure-listen", description = "allow non-loopback addresses without authentication")
     private boolean insecureListen;
 
+    @Option(names = "--log-format", paramLabel = "FORMAT", description = "log format: text (default) or json")
+    private Output logFormat = Output.text;
+
     @Mixin
     private PluginSettingsOption plugins = new PluginSettingsOption();
 
     HostVerb(Surroundings surroundings) {
         super(surroundings);
+    }
+
+    Output logFormat() {
+        return logFormat;
+    }
+
+    void applyLogFormat() {
+        if (logFormat == Output.json) {
+            JsonLogs.enable();
+        }
     }
 
     Path data() {

@@ -140,6 +140,7 @@ final class MasterVerb extends HostVerb {
 
     @Override
     ExitCode run() throws InterruptedException {
+        applyLogFormat();
         var first = firstWeights();
         var places = places();
         var flags = options.flags(insecureListen(), domain.domain(), pluginSettings())

@@ -96,6 +96,7 @@ final class UpVerb extends HostVerb {
     }
 
     private ExitCode inForeground(long startedAt) throws InterruptedException {
+        applyLogFormat();
         var ofMaster = master.flags(insecureListen(), domain.domain(), pluginSettings());
         var flags = new UpFlags(
                 ofMaster,
@@ -148,6 +149,7 @@ final class UpVerb extends HostVerb {
             }
             values.forEach(value -> arguments.add(option.longestName() + "=" + value));
         });
+        arguments.add("--log-format=" + logFormat());
         if (insecureListen()) {
             arguments.add("--insecure-listen");
         }

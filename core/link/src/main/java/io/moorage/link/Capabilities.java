@@ -35,6 +35,7 @@ public final class Capabilities {
             "exec",
             "executors",
             "health-checks",
+            "metrics",
             "networks",
             "process-volumes",
             "secrets",

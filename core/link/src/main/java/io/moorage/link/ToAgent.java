@@ -184,6 +184,11 @@ public sealed interface ToAgent extends LinkMessage {
         }
     }
 
+    /** Requests the agent's Prometheus metrics. The response is a {@link ToMaster.FileContent} with the gzipped text. */
+    @TypeName("ReadMetrics")
+    @Requires("metrics")
+    record ReadMetrics(long requestId) implements ToAgent {}
+
     /** The response to {@link ToMaster.ReadInput}. The data is empty at the end of the input. */
     @TypeName("InputData")
     @Requires("task-files")

@@ -26,6 +26,7 @@ import io.moorage.master.http.ForeignNames;
 import io.moorage.master.http.HttpEndpoint;
 import io.moorage.master.http.LeaderRoute;
 import io.moorage.master.http.MembershipRoutes;
+import io.moorage.master.http.MetricsRoutes;
 import io.moorage.master.http.NativeRoutes;
 import io.moorage.master.http.PendingResponses;
 import io.moorage.master.http.PendingTickets;
@@ -369,6 +370,7 @@ public final class Master implements AutoCloseable {
         var router = NativeRoutes.router(vertx, parts, frameworks::mount);
         new MembershipRoutes(membership, loop, authority, secrets.exchange()).mount(router);
         new SecretRoutes(secrets, loop, authority, tickets).mount(router);
+        new MetricsRoutes(parts, chronicle, config.dataDir()).mount(router);
         new BackupRoutes(parts, data.plugins()).mount(router);
         new DiscoveryRoute(visible, peers, config.http().hostname()).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);

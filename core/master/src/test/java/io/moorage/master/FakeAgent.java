@@ -218,6 +218,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.ReadFile read -> say(content(read));
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
+            case ToAgent.ReadMetrics read -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse ->
                 say(new ToMaster.FileListing(

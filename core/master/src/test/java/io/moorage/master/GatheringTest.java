@@ -77,7 +77,7 @@ class GatheringTest {
                 .body()
                 .lines()
                 .filter(line -> line.startsWith("moorage_turns_total "))
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.indexOf(' ') + 1)))
                 .sum();
     }
 }

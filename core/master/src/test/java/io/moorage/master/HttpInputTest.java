@@ -177,7 +177,7 @@ class HttpInputTest {
                 .contains("moorage_tasks{state=\"TASK_RUNNING\"} 0")
                 .contains("process_resident_memory_bytes");
         assertThat(text.lines())
-                .allMatch(line -> line.matches("# (HELP|TYPE) .*|[a-z_]+(\\{[a-z]+=\"[^\"]*\"})? [0-9.E-]+"));
+                .allMatch(line -> line.matches("# (HELP|TYPE) .*|[a-z_]+(\\{([a-z_]+=\"[^\"]*\",?)+})? [0-9.E-]+"));
     }
 
     @Test

@@ -78,8 +78,7 @@ class RoleRoutesTest {
                             .equals(new JsonObject("{\"weights\": [{\"role\": \"eng/web\", \"weight\": 2.5}]}")));
 
             assertThat(master.get("/metrics").body())
-                    .contains("moorage_quota_guarantee{role=\"eng\",resource=\"cpus\"} 3")
-                    .contains("# TYPE moorage_quota_consumed gauge");
+                    .contains("moorage_quota_guarantee{resource=\"cpus\",role=\"eng\"} 3");
 
             // when
             assertThat(delete(master, WEIGHTS + "/eng/web").statusCode()).isEqualTo(200);

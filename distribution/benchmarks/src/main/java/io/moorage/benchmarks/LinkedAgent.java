@@ -166,6 +166,7 @@ final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.ReadFile read -> {}
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
+            case ToAgent.ReadMetrics read -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

@@ -73,7 +73,9 @@ class ArchiveTest {
         assertThat(run.errors()).isEmpty();
         assertThat(run.exitCode()).isZero();
         assertThat(ps.output()).containsPattern("/web +running +2/2");
-        assertThat(page(run.output())).contains("stdout");
+        assertThat(page(run.output(), "/")).contains("stdout");
+        assertThat(page(up.output(), "/metrics")).contains("jvm_threads_current", "process_open_fds");
+        assertThat(moorage.root().resolve("examples/monitoring/alerts.yml")).isNotEmptyFile();
 
         // when
         var down = moorage.moor("down", "--purge");
@@ -155,10 +157,10 @@ class ArchiveTest {
     }
 
     /** The page at the address that {@code run} printed. */
-    private static String page(String output) throws IOException {
+    private static String page(String output, String path) throws IOException {
         var address = URL.matcher(output);
         assertThat(address.find()).as(output).isTrue();
-        try (var stream = URI.create(address.group() + "/").toURL().openStream()) {
+        try (var stream = URI.create(address.group() + path).toURL().openStream()) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -10,6 +10,7 @@ import io.moorage.agent.daemon.http.RuntimeReports;
 import io.moorage.agent.daemon.http.TaskHistory;
 import io.moorage.agent.daemon.http.ThisAgent;
 import io.moorage.agent.daemon.journal.Journal;
+import io.moorage.agent.daemon.metrics.AgentMetrics;
 import io.moorage.agent.daemon.nested.ContainerCalls;
 import io.moorage.agent.daemon.nested.TaskTerminal;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
@@ -75,6 +76,7 @@ public final class Agent implements AutoCloseable {
     private final OldSandboxes old;
     private final DiskWatch disk;
     private final UsageReporter usage;
+    private final AgentMetrics metrics;
     private final AgentHttp http;
     private final ExecutorApi executors;
     private final Sessions sessions;
@@ -178,8 +180,10 @@ public final class Agent implements AutoCloseable {
                         forExecutors.apply(Router.router(vertx)),
                         settings.dataDirectory().resolve("executor.port"))
                 : ExecutorEndpoint.shared(settings, http.port());
+        var described = described(settings, info, host);
+        metrics = new AgentMetrics(described, host);
         http.tell(forExecutors.apply(
-                AgentRoutes.router(vertx, described(settings, info, host), host, gate(askedMasters), containerCalls)));
+                metrics.mount(AgentRoutes.router(vertx, described, host, gate(askedMasters), containerCalls))));
         var desk = new SandboxDesk(
                 settings.workDirectory(), () -> loop.image().agentId(), task -> history.sandbox(loop.image(), task));
         link = new MasterLink(
@@ -423,7 +427,11 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public void asked(ToAgent message, Consumer<ToMaster> answer) {
-            desk.asked(message, answer);
+            if (message instanceof ToAgent.ReadMetrics read) {
+                metrics.respond(read, answer);
+            } else {
+                desk.asked(message, answer);
+            }
         }
 
         @Override

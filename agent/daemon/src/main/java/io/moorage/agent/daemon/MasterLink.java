@@ -78,7 +78,7 @@ final class MasterLink implements AutoCloseable {
         /** A master spoke. Returns false if there is no room for it: the link is closed, and the master says it again on the next one */
         boolean said(long linkId, Epoch epoch, ToAgent message);
 
-        /** Answers {@link ToAgent.ReadFile} and {@link ToAgent.BrowseFiles}, from any thread. */
+        /** Answers a request for files or metrics, from any thread. */
         void asked(ToAgent message, Consumer<ToMaster> answer);
 
         /** Takes over the separate connection of an exec session. */
@@ -412,7 +412,9 @@ final class MasterLink implements AutoCloseable {
             client.connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + exec.ticket()))
                     .onSuccess(socket -> listener.exec(socket, exec))
                     .onFailure(e -> LOG.warn("Cannot connect an exec session to the master: {}", e.toString()));
-        } else if (message instanceof ToAgent.ReadFile || message instanceof ToAgent.BrowseFiles) {
+        } else if (message instanceof ToAgent.ReadFile
+                || message instanceof ToAgent.BrowseFiles
+                || message instanceof ToAgent.ReadMetrics) {
             listener.asked(message, answer -> send(connection.id, answer));
         } else if (!listener.said(connection.id, epoch, message)) {
             drop(connection, "The agent is overloaded; the master will resend the message after the agent reconnects.");

@@ -215,6 +215,7 @@ public final class AgentEngine {
             case ToAgent.Ping ping -> session.send(turn, new ToMaster.Pong(ping.number()));
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
+            case ToAgent.ReadMetrics read -> {}
             case ToAgent.OpenExec exec -> {} // The daemon runs sessions; they are not journalled.
             case ToAgent.ReadFile read ->
                 session.send(turn, new ToMaster.FileContent(read.requestId(), 0, -1, Blob.EMPTY, NO_FILES));

@@ -148,6 +148,7 @@ public final class FakeAgent {
             case ToAgent.ReadFile read -> {}
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
+            case ToAgent.ReadMetrics read -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}
         }

@@ -65,6 +65,11 @@ public final class AgentFiles {
                 .map(ToMaster.FileListing.class::cast);
     }
 
+    /** Reads the agent's gzipped Prometheus metrics. */
+    public Future<ToMaster.FileContent> metrics(AgentId agentId) {
+        return ask(agentId, ToAgent.ReadMetrics::new).map(ToMaster.FileContent.class::cast);
+    }
+
     private Future<ToMaster> ask(AgentId agentId, LongFunction<ToAgent> question) {
         var session = sessions.apply(agentId);
         if (session.isEmpty()) {

@@ -9,6 +9,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.endpoints.logging.TaskStateLog;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
@@ -140,6 +141,9 @@ public final class Chronicle {
     }
 
     private void tell(Happening happening) {
+        if (!standby && happening instanceof Happening.TaskUpdated updated) {
+            TaskStateLog.log("master", updated.task().frameworkId(), updated.status());
+        }
         listener.heard(this, happening);
     }
 

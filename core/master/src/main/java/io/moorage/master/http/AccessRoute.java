@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 final class AccessRoute {
     /** What lists speak of by its path. */
     private static final List<String> PATHS =
-            List.of("/containers", "/monitor/statistics", "/metrics/snapshot", "/flags", "/logging/toggle");
+            List.of("/containers", "/monitor/statistics", "/metrics", "/metrics/snapshot", "/flags", "/logging/toggle");
 
     private static final List<String> FILTERED = List.of("/containers", "/monitor/statistics");
 

@@ -115,7 +115,6 @@ public final class NativeRoutes {
                 .ifPresentOrElse(
                         page -> page.mount(router), () -> router.get("/").handler(this::index));
         router.get("/health").handler(context -> Answers.json(context, 200, new JsonObject()));
-        router.get("/metrics").handler(this::metrics);
         router.get(ROOT + "/agent").handler(this::agent);
         router.get(HostProtocol.PATH).handler(this::schedulerHost);
         router.get(ROOT + "/ready").handler(this::ready);
@@ -206,23 +205,6 @@ public final class NativeRoutes {
                         .put("name", "Moorage")
                         .put("version", parts.version())
                         .put("links", links));
-    }
-
-    private void metrics(RoutingContext context) {
-        var caller = Caller.of(context);
-        vertx.executeBlocking(
-                        () -> caller.roles().isEmpty()
-                                ? MetricsText.render(
-                                        parts.loop(), parts.plugins(), parts.events(), parts.grid(), parts.responses())
-                                : PluginMetricsText.renderForTenant(
-                                        parts.plugins().listings(),
-                                        parts.visible().authority(),
-                                        caller),
-                        false)
-                .onSuccess(text -> context.response()
-                        .putHeader("content-type", "text/plain; version=0.0.4; charset=utf-8")
-                        .end(text))
-                .onFailure(context::fail);
     }
 
     /** Who decides who is offered what. */

@@ -13,6 +13,7 @@ x-areas:
   - cluster
   - state
   - agents
+  - monitoring
   - reservations
   - maintenance
   - roles

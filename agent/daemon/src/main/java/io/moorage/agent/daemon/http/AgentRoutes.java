@@ -153,6 +153,7 @@ public final class AgentRoutes {
         var access = Access.of(context);
         boolean may = switch (path) {
             case "/containers", "/monitor/statistics", "/metrics/snapshot", "/flags" -> access.may(path);
+            case "/metrics" -> access.may(path) && access.seesAll();
             case "/logging/toggle" -> access.may(path) && access.may(LOG_LEVEL);
             case "/files/debug" -> access.sandboxes().isEmpty() && access.may(LOG);
             case "/files/browse", "/files/read", "/files/download" ->

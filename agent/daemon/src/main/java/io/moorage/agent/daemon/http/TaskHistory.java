@@ -4,6 +4,7 @@ import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.HeldTask;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskStatus;
+import io.moorage.endpoints.logging.TaskStateLog;
 import io.moorage.link.ToMaster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ public final class TaskHistory {
         if (before.stream()
                 .noneMatch(status -> status.uuid().equals(update.status().uuid()))) {
             told.put(key, append(before, update.status()));
+            TaskStateLog.log("agent", update.frameworkId(), update.status());
         }
         if (update.status().state().terminal()) {
             var statuses = told.remove(key);

@@ -156,6 +156,21 @@ public final class ContainerUsage {
         put(usage, "cpus_nr_throttled", stat.get("nr_throttled"));
         put(usage, "cpus_throttled_time_secs", stat.get("throttled_time"), NANOS_PER_SECOND);
         put(usage, "cpus_throttled_time_secs", stat.get("throttled_usec"), MICROS_PER_SECOND);
+        if (stat.getOrDefault("nr_periods", 0L) > 0) {
+            cpuLimit(cgroup, usage);
+        }
+    }
+
+    /** Cgroup v2 has the quota and the period in one file, and v1 in two. An unlimited quota is "max" or -1. */
+    private static void cpuLimit(Path cgroup, SortedMap<String, Number> usage) {
+        var words = Stream.of("cpu.max", "cpu.cfs_quota_us", "cpu.cfs_period_us")
+                .flatMap(name -> lines(cgroup.resolve(name)).stream())
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .filter(word -> word.matches("\\d+"))
+                .toList();
+        if (words.size() == 2) {
+            usage.put("cpus_limit", Double.parseDouble(words.get(0)) / Double.parseDouble(words.get(1)));
+        }
     }
 
     /** Version 1 has its sums over inner cgroups under names of their own. */
