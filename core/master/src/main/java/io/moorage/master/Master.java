@@ -25,6 +25,7 @@ import io.moorage.master.http.DiscoveryRoute;
 import io.moorage.master.http.ForeignNames;
 import io.moorage.master.http.HttpEndpoint;
 import io.moorage.master.http.LeaderRoute;
+import io.moorage.master.http.ListRoutes;
 import io.moorage.master.http.MembershipRoutes;
 import io.moorage.master.http.MetricsRoutes;
 import io.moorage.master.http.NativeRoutes;
@@ -38,6 +39,7 @@ import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.TokenIssuer;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.identity.Visible;
+import io.moorage.master.lists.WorkloadIndex;
 import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.loop.KnownTurns;
 import io.moorage.master.loop.LoopOutlet;
@@ -354,6 +356,8 @@ public final class Master implements AutoCloseable {
                 plugins,
                 hosts,
                 replication.events(),
+                replication.changes(),
+                new WorkloadIndex(vertx, plugins, authority, responses::ask),
                 replication.grid(),
                 replication.reads(),
                 responses,
@@ -373,6 +377,7 @@ public final class Master implements AutoCloseable {
         new MetricsRoutes(parts, chronicle, config.dataDir()).mount(router);
         new BackupRoutes(parts, data.plugins()).mount(router);
         new DiscoveryRoute(visible, peers, config.http().hostname()).mount(router);
+        new ListRoutes(vertx, parts, chronicle).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);
         if (trust.isPresent()) {
             var replication = new PluginReplication(

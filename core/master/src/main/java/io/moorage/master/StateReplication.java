@@ -6,6 +6,7 @@ import io.moorage.engine.turn.Released;
 import io.moorage.engine.turn.Turn;
 import io.moorage.grid.Copy;
 import io.moorage.grid.FollowerCopy;
+import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.grid.GridTunnels;
 import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.history.Chronicle;
@@ -39,6 +40,7 @@ final class StateReplication implements FollowerCopy.Listener {
     private final Peers peers;
     private final Chronicle chronicle;
     private final EventRing events;
+    private final RecentChanges changes = new RecentChanges();
     private final GridMembers members;
     private final MasterGrid grid;
     private final StandbyReads reads;
@@ -63,6 +65,10 @@ final class StateReplication implements FollowerCopy.Listener {
 
     EventRing events() {
         return events;
+    }
+
+    RecentChanges changes() {
+        return changes;
     }
 
     MasterGrid grid() {
@@ -118,7 +124,9 @@ final class StateReplication implements FollowerCopy.Listener {
 
     private void record(Turn turn) {
         events.released(turn);
-        chronicle.released(turn, Instant.now());
+        var now = Instant.now();
+        chronicle.released(turn, now);
+        changes.record(turn.changes(), turn.after().decided(), now);
     }
 
     @Override

@@ -21,8 +21,12 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.Sight;
+import io.moorage.engine.state.SightApplier;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Visible;
+import io.moorage.master.lists.AgentRow;
+import io.moorage.master.lists.Viewer;
 import io.moorage.wire.scheduler.OperationAccess;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -168,12 +172,12 @@ final class AgentRoutes {
         var agents = new JsonArray();
         state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
-                .forEach(agent -> agents.add(json(state, agent)));
+                .forEach(agent -> agents.add(json(state, agent, state.live().agent(agent), true)));
         Answers.json(context, 200, new JsonObject().put("agents", agents));
     }
 
     private void one(RoutingContext context) {
-        var published = visible.to(context);
+        var published = visible.unfiltered(context);
         if (!published.leads()) {
             Answers.later(context, "This master is not the leader.");
             return;
@@ -182,7 +186,7 @@ final class AgentRoutes {
         state.decided()
                 .agent(id(context))
                 .ifPresentOrElse(
-                        agent -> Answers.json(context, 200, json(state, agent)),
+                        agent -> Answers.json(context, 200, details(state, agent, visible.sight(context))),
                         () -> Answers.refuse(
                                 context,
                                 404,
@@ -190,8 +194,17 @@ final class AgentRoutes {
                                         .formatted(id(context).value())));
     }
 
-    private static JsonObject json(ClusterState state, AdmittedAgent agent) {
-        var live = state.live().agent(agent);
+    /** Filters only this agent, because filtering the whole state for a tenant visits every task. */
+    private static JsonObject details(ClusterState state, AdmittedAgent agent, Sight sight) {
+        var live = state.live().agent(agent).map(known -> SightApplier.apply(state, known, sight));
+        var row = new AgentRow(new Viewer(state, sight), agent);
+        return json(state, agent, live, sight.maintenance())
+                .mergeIn(new JsonObject(row.toJson().toString()))
+                .put("executors", live.map(StateJson::executors).orElseGet(JsonArray::new));
+    }
+
+    private static JsonObject json(
+            ClusterState state, AdmittedAgent agent, Optional<LiveAgent> live, boolean withMaintenance) {
         var json = new JsonObject()
                 .put("id", agent.id().value())
                 .put("hostname", agent.hostname())
@@ -207,7 +220,8 @@ final class AgentRoutes {
         live.ifPresent(known -> json.put("customResources", customResources(known)));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
         agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
-        live.flatMap(known -> state.decided().maintenance().windowOf(known.info()))
+        live.filter(known -> withMaintenance)
+                .flatMap(known -> state.decided().maintenance().windowOf(known.info()))
                 .ifPresent(window -> json.put("maintenance", MaintenanceRoutes.json(window)));
         state.whyNotOffered(agent.id()).ifPresent(why -> json.put("whyNotOffered", why));
         return json;

@@ -68,9 +68,7 @@ final class HostedPlugins {
         var caller = Caller.of(context);
         var list = new JsonArray();
         plugins.list().stream()
-                .filter(plugin -> plugin.id().isEmpty()
-                        ? authority.manages(caller, Optional.empty())
-                        : authority.mayUse(caller, new PluginId(plugin.id()), true))
+                .filter(plugin -> authority.seesPlugin(caller, plugin.id()))
                 .forEach(plugin -> list.add(json(plugin)));
         Answers.json(
                 context,
@@ -79,7 +77,9 @@ final class HostedPlugins {
                         .put("plugins", list)
                         .put(
                                 "agent_plugins",
-                                AgentPluginsJson.of(loop.published().state())));
+                                "false".equals(context.request().getParam("agents"))
+                                        ? new JsonArray()
+                                        : AgentPluginsJson.of(loop.published().state())));
     }
 
     static JsonObject json(PluginStatus plugin) {

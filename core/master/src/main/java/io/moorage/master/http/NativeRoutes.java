@@ -7,11 +7,13 @@ import io.moorage.link.Capabilities;
 import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
+import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.TokenIssuer;
 import io.moorage.master.identity.Visible;
+import io.moorage.master.lists.WorkloadIndex;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.HostLinks;
 import io.moorage.master.plugins.PluginHost;
@@ -55,6 +57,8 @@ public final class NativeRoutes {
             PluginHost plugins,
             HostLinks hosts,
             EventRing events,
+            RecentChanges changes,
+            WorkloadIndex workloads,
             MasterGrid grid,
             StandbyReads reads,
             PendingResponses responses,
@@ -107,6 +111,7 @@ public final class NativeRoutes {
                         parts.plugins(),
                         parts.responses(),
                         parts.audit(),
+                        parts.changes(),
                         parts.visible().authority(),
                         !parts.gate().mayChange(Caller.ANYBODY))::handle);
         router.route(ROOT + "/*").handler(parts.audit()::follow);

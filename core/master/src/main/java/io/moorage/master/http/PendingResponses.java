@@ -4,6 +4,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.master.plugins.PluginHost;
@@ -15,14 +16,18 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +42,7 @@ public final class PendingResponses implements RequestWatcher {
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong streamBytes = new AtomicLong();
     private final Map<RequestId, Pending> pending = new ConcurrentHashMap<>();
+    private final Map<RequestId, CompletableFuture<Response>> internal = new ConcurrentHashMap<>();
 
     private static final class Pending {
         final RoutingContext routing;
@@ -82,6 +88,21 @@ public final class PendingResponses implements RequestWatcher {
         return id;
     }
 
+    /** Sends a request of the master's own to a plugin. The future may complete on the loop. */
+    public CompletableFuture<Response> ask(PluginHost.Answerer answerer, Request request) {
+        var id = new RequestId(numbers.incrementAndGet());
+        var response = new CompletableFuture<Response>();
+        internal.put(id, response);
+        if (!answerer.request(id, request)) {
+            failed(id, 503, "The plugin is not accepting requests.");
+        }
+        return response.orTimeout(answerTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((result, error) -> {
+                    internal.remove(id);
+                    answerer.forget(id);
+                });
+    }
+
     /** The plugin could not be asked. */
     void refused(RequestId id) {
         take(
@@ -115,6 +136,7 @@ public final class PendingResponses implements RequestWatcher {
 
     @Override
     public void failed(RequestId id, int status, String sentence) {
+        Optional.ofNullable(internal.get(id)).ifPresent(own -> own.completeExceptionally(new IOException(sentence)));
         take(id, entry -> {
             if (status == 503) {
                 Answers.unknown(entry.request.response(), sentence);
@@ -126,6 +148,7 @@ public final class PendingResponses implements RequestWatcher {
 
     /** The answer is committed. On the loop. */
     public void answered(RequestId id, Response response) {
+        Optional.ofNullable(internal.get(id)).ifPresent(own -> own.complete(response));
         take(id, entry -> AuditLog.before(entry.routing, response.status(), () -> write(entry, response)));
     }
 
@@ -163,7 +186,8 @@ public final class PendingResponses implements RequestWatcher {
 
     /** This master does not lead any more. On the loop. */
     public void ended() {
-        pending.keySet().forEach(id -> failed(id, 503, "This master is no longer the leader."));
+        Stream.concat(pending.keySet().stream(), internal.keySet().stream())
+                .forEach(id -> failed(id, 503, "This master is no longer the leader."));
     }
 
     private void take(RequestId id, Consumer<Pending> action) {

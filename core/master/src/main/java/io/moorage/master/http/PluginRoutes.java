@@ -3,6 +3,9 @@ package io.moorage.master.http;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
 import io.moorage.endpoints.BoundedBody;
+import io.moorage.master.changes.Notice;
+import io.moorage.master.changes.RecentChanges;
+import io.moorage.master.changes.Subject;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
@@ -10,7 +13,9 @@ import io.moorage.master.plugins.PluginHost;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +32,7 @@ final class PluginRoutes {
     private final PluginHost plugins;
     private final PendingResponses responses;
     private final AuditLog audit;
+    private final RecentChanges changes;
     private final Authority authority;
     private final boolean tokensInUse;
 
@@ -36,6 +42,7 @@ final class PluginRoutes {
             PluginHost plugins,
             PendingResponses responses,
             AuditLog audit,
+            RecentChanges changes,
             Authority authority,
             boolean tokensInUse) {
         this.authority = authority;
@@ -45,6 +52,7 @@ final class PluginRoutes {
         this.plugins = plugins;
         this.responses = responses;
         this.audit = audit;
+        this.changes = changes;
     }
 
     void handle(RoutingContext context) {
@@ -86,6 +94,9 @@ final class PluginRoutes {
             Buffer body,
             PluginHost.Answerer answerer) {
         var request = context.request();
+        if (request.method().equals(HttpMethod.DELETE)) {
+            context.addBodyEndHandler(done -> recordDeletion(context, path, answerer.name()));
+        }
         var id = responses.await(context, answerer);
         var asked = new Request(
                 request.method().name().toUpperCase(Locale.ROOT),
@@ -96,6 +107,20 @@ final class PluginRoutes {
                 authority.requester(Caller.of(context)));
         if (!answerer.request(id, asked)) {
             responses.refused(id);
+        }
+    }
+
+    /** Plugins report the changes of their workloads, but cannot do so for one that no longer exists. */
+    private void recordDeletion(RoutingContext context, String path, String plugin) {
+        if (context.response().getStatusCode() < 300) {
+            var caller =
+                    Caller.of(context).principal().map(name -> "'" + name + "'").orElse("A client");
+            changes.add(
+                    Instant.now(),
+                    new Notice(
+                            new Subject(Subject.Type.PLUGIN, plugin),
+                            false,
+                            "%s deleted %.300s.".formatted(caller, path)));
         }
     }
 

@@ -16,8 +16,11 @@ import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.RunningExecutor;
 import io.moorage.master.loop.Published;
+import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +56,22 @@ final class StateJson {
         try (var out = FACTORY.createGenerator(bytes)) {
             new StateJson(out, published.state(), excluded).write(published);
         }
+    }
+
+    /** Returns the executors of an agent as the state shows them. */
+    static JsonArray executors(LiveAgent agent) {
+        var text = new StringWriter();
+        try (var out = FACTORY.createGenerator(text)) {
+            var writer = new StateJson(out, ClusterState.EMPTY, Set.of());
+            out.writeStartArray();
+            for (var executor : agent.executors().values()) {
+                writer.writeExecutor(executor);
+            }
+            out.writeEndArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new JsonArray(text.toString());
     }
 
     private void write(Published published) throws IOException {

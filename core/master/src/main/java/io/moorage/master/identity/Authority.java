@@ -229,6 +229,11 @@ public final class Authority {
                                                 Action.USE_PLUGIN, caller.principal(), Optional.of(plugin.value())))));
     }
 
+    /** Whether a plugin is listed for the caller. The ID of an unreadable zip is empty. */
+    public boolean seesPlugin(Caller caller, String id) {
+        return id.isEmpty() ? manages(caller, Optional.empty()) : mayUse(caller, new PluginId(id), true);
+    }
+
     /** Why a command is not theirs to give; a sentence. */
     public Optional<String> refusal(Caller caller, Command command) {
         boolean allowed = !(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command);

@@ -4,6 +4,7 @@ import io.moorage.api.Epoch;
 import io.moorage.endpoints.Jsonp;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
+import io.moorage.master.http.Gzip;
 import io.moorage.master.http.ReadBarrier;
 import io.moorage.master.http.SharedRendering;
 import io.moorage.master.http.SharedRendering.Rendered;

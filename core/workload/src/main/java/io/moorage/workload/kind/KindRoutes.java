@@ -85,7 +85,37 @@ public final class KindRoutes {
                 && call.parameter("role").map(workload.role().value()::equals).orElse(true);
     }
 
+    /** The master reads the IDs and then a few rows per request, so that a long list never blocks the scheduler. */
     private Response list() {
+        return switch (call.parameter("view").orElse("")) {
+            case "" -> summaries();
+            case "ids" -> ids();
+            case "rows" -> rows();
+            default -> Answer.message(400, "'view' must be 'ids' or 'rows'.");
+        };
+    }
+
+    private Response ids() {
+        var json = JsonText.object();
+        kind.ids().stream()
+                .filter(id -> !turn.caller().confined()
+                        || kind.summary(turn, id).filter(this::visible).isPresent())
+                .forEach(json.putArray("ids")::add);
+        return Answer.json(200, json);
+    }
+
+    private Response rows() {
+        var json = JsonText.object();
+        var list = json.putArray("workloads");
+        for (var id : call.parameters("id")) {
+            kind.listEntry(turn, id)
+                    .filter(entry -> turn.caller().owns(entry.role()))
+                    .ifPresent(entry -> list.add(entry.toJson()));
+        }
+        return Answer.json(200, json);
+    }
+
+    private Response summaries() {
         var json = JsonText.object();
         var list = json.putArray("workloads");
         for (var id : kind.ids()) {

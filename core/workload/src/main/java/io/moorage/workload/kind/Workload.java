@@ -9,6 +9,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.WaitingWork;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ public final class Workload {
     private final Role role;
     private final ObjectNode json = JsonText.object();
     private final List<String> scalable = new ArrayList<>();
+    private final List<WaitingWork> waiting = new ArrayList<>();
     private Optional<State> state = Optional.empty();
     private long readyTotal;
     private long desiredTotal;
@@ -99,6 +101,7 @@ public final class Workload {
 
     /** Adds the placement report of a component, for {@code moor explain}. */
     public Workload waiting(WaitingWork work) {
+        waiting.add(work);
         add("waiting").setAll(work.toJson());
         return this;
     }
@@ -117,11 +120,32 @@ public final class Workload {
         return scalable;
     }
 
-    ObjectNode toJson(String kind) {
+    private State state() {
         var incomplete = readyTotal == 0 && json.path("tasks").isEmpty() ? State.WAITING : State.STARTING;
+        return state.orElse(complete ? State.READY : incomplete);
+    }
+
+    ListEntry toListEntry(Instant now) {
+        var entry = new ListEntry(json.path("id").asText(), role, readyTotal, desiredTotal)
+                .status(
+                        ListEntry.Status.valueOf(state().name()),
+                        json.path("message").asText());
+        if (state() == State.WAITING || state() == State.STARTING) {
+            waiting.stream()
+                    .filter(work -> work.waiting() > 0
+                            && work.ledger()
+                                    .map(ledger -> ListEntry.overdue(ledger, now))
+                                    .orElse(true))
+                    .findFirst()
+                    .ifPresent(entry::unschedulable);
+        }
+        return entry;
+    }
+
+    ObjectNode toJson(String kind) {
         return JsonText.object()
                 .put("kind", kind)
-                .put("state", state.orElse(complete ? State.READY : incomplete).name())
+                .put("state", state().name())
                 .put("ready", readyTotal)
                 .put("desired", desiredTotal)
                 .setAll(json);

@@ -24,6 +24,11 @@ public interface WorkloadKind {
         return find(turn, id);
     }
 
+    /** Returns the row that the web UI lists. Override it to add a more precise status, columns or events. */
+    default Optional<ListEntry> listEntry(Turn turn, String id) {
+        return summary(turn, id).map(workload -> workload.toListEntry(turn.now()));
+    }
+
     /**
      * Reads a definition, without changing any state, and returns the action that creates or updates the workload. The
      * action is skipped in a dry run, if the cursor has errors, or if the definition has a field that was not read.

@@ -11,6 +11,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import java.util.Collection;
 import java.util.List;
@@ -38,6 +39,12 @@ public final class BatchKind extends ForwardingKind {
     public Optional<Workload> summary(Turn turn, String id) {
         var jobs = engine.state().members(id);
         return jobs.isEmpty() ? Optional.empty() : Optional.of(summarize(id, jobs));
+    }
+
+    @Override
+    public Optional<ListEntry> listEntry(Turn turn, String id) {
+        var jobs = engine.state().members(id);
+        return jobs.isEmpty() ? Optional.empty() : Optional.of(new BatchListEntry(engine, jobs, turn.now()).build(id));
     }
 
     @Override

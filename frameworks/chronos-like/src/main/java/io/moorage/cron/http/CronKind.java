@@ -12,6 +12,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,6 +39,11 @@ public final class CronKind extends ForwardingKind {
     @Override
     public Optional<Workload> summary(Turn turn, String id) {
         return job(id).map(this::summarize);
+    }
+
+    @Override
+    public Optional<ListEntry> listEntry(Turn turn, String id) {
+        return job(id).map(job -> new JobListEntry(engine, job, turn.now()).build());
     }
 
     @Override

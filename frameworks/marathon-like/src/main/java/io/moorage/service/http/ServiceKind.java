@@ -11,6 +11,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import java.time.Duration;
@@ -43,6 +44,11 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     @Override
     public Optional<Workload> summary(Turn turn, String id) {
         return app(id).map(app -> summarize(app, turn.now()));
+    }
+
+    @Override
+    public Optional<ListEntry> listEntry(Turn turn, String id) {
+        return app(id).map(app -> new AppListEntry(engine, app, turn.now()).build());
     }
 
     @Override

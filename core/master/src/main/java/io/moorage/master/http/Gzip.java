@@ -1,20 +1,21 @@
-package io.moorage.master.operator;
+package io.moorage.master.http;
 
-import io.moorage.master.http.SharedRendering;
 import io.vertx.core.http.HttpServerRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /** Bodies for who takes them compressed, as Mesos gives them; quickly rather than as small as can be. */
-final class Gzip {
+public final class Gzip {
     private Gzip() {}
 
     /** {@code gzip;q=0} says that it is not wanted: RFC 9110, section 12.5.3. */
-    static boolean wanted(HttpServerRequest request) {
+    public static boolean wanted(HttpServerRequest request) {
         var accepted = request.getHeader("accept-encoding");
         return accepted != null
                 && Arrays.stream(accepted.toLowerCase(Locale.ROOT).split(","))
@@ -22,7 +23,17 @@ final class Gzip {
                         .anyMatch(coding -> coding.matches("gzip(;q=(1(\\.0*)?|0\\.0*[1-9][0-9]*))?"));
     }
 
-    static SharedRendering.Writer of(SharedRendering.Writer plain) {
+    static byte[] compress(byte[] plain) {
+        var bytes = new ByteArrayOutputStream();
+        try (var zipped = new Quick(bytes)) {
+            zipped.write(plain);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    public static SharedRendering.Writer of(SharedRendering.Writer plain) {
         return (published, bytes) -> {
             try (var zipped = new Quick(bytes)) {
                 plain.write(published, zipped);

@@ -1,0 +1,46 @@
+package io.moorage.master.changes;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskKey;
+import io.moorage.workload.json.JsonText;
+import java.util.Locale;
+
+/**
+ * The object that a change or problem concerns.
+ *
+ * @param scope the kind of a workload or the framework ID of a task; otherwise empty
+ */
+public record Subject(Type type, String id, String scope) {
+    public static final Subject CLUSTER = new Subject(Type.CLUSTER, "");
+
+    /** The kinds of objects. */
+    public enum Type {
+        CLUSTER,
+        MASTER,
+        AGENT,
+        FRAMEWORK,
+        PLUGIN,
+        ROLE,
+        SECRET,
+        TOKEN,
+        WORKLOAD,
+        TASK;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Subject(Type type, String id) {
+        this(type, id, "");
+    }
+
+    public static Subject of(TaskKey task) {
+        return new Subject(Type.TASK, task.taskId().value(), task.frameworkId().value());
+    }
+
+    public ObjectNode toJson() {
+        var json = JsonText.object().put("type", type.label()).put("id", id);
+        return scope.isEmpty() ? json : json.put(type == Type.TASK ? "frameworkId" : "kind", scope);
+    }
+}

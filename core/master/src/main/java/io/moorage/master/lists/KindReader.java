@@ -1,0 +1,46 @@
+package io.moorage.master.lists;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Reads all rows of a workload kind in small requests, between which its scheduler can do other work. Blocks. */
+record KindReader(String kind, Function<Request, Response> plugin) {
+    static final int ROWS_PER_REQUEST = 250;
+
+    List<WorkloadRow> read() throws IOException {
+        var first = get(Map.of("view", List.of("ids")));
+        var rows = new ArrayList<WorkloadRow>();
+        // A plugin that ignores the parameter sends all its workloads instead of the IDs.
+        addRows(first, rows);
+        var ids = first.path("ids").valueStream().map(JsonNode::asText).toList();
+        for (int from = 0; from < ids.size(); from += ROWS_PER_REQUEST) {
+            var some = ids.subList(from, Math.min(ids.size(), from + ROWS_PER_REQUEST));
+            addRows(get(Map.of("view", List.of("rows"), "id", some)), rows);
+        }
+        return rows;
+    }
+
+    private void addRows(JsonNode body, List<WorkloadRow> rows) {
+        body.path("workloads").forEach(json -> rows.add(WorkloadRow.read(kind, json)));
+    }
+
+    private JsonNode get(Map<String, List<String>> query) throws IOException {
+        var response = plugin.apply(
+                new Request("GET", SchedulerDescription.WORKLOADS_PATH + "/" + kind, query, Map.of(), Blob.EMPTY));
+        if (response.status() == 200
+                && JsonText.parseBytes(response.body().toBytes()) instanceof Parsed.Document(var json)) {
+            return json;
+        }
+        throw new IOException("The plugin sent no valid list (status %d).".formatted(response.status()));
+    }
+}

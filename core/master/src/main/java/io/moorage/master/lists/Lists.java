@@ -1,0 +1,152 @@
+package io.moorage.master.lists;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskKey;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.master.changes.RecentChanges;
+import io.moorage.master.history.Chronicle;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.plugins.PluginHost;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Builds the documents of the list routes on worker threads. Each method throws {@link IllegalArgumentException} for an
+ * invalid parameter before it reads anything.
+ */
+public final class Lists {
+    private final Vertx vertx;
+    private final Sources sources;
+    private final SnapshotCache<TaskSnapshot> tasks;
+
+    /** The inputs of the lists. {@code excluded} names the resources that count in no share. */
+    public record Sources(
+            Supplier<ClusterState> state,
+            Chronicle history,
+            RecentChanges changes,
+            WorkloadIndex workloads,
+            PluginHost plugins,
+            Supplier<JsonObject> masters,
+            Authority authority,
+            Set<String> excluded) {}
+
+    /** One request. */
+    public record Read(Caller caller, Viewer viewer, Map<String, List<String>> parameters) {}
+
+    public Lists(Vertx vertx, Sources sources) {
+        this.vertx = vertx;
+        this.sources = sources;
+        tasks = new SnapshotCache<>(
+                vertx, () -> new TaskSnapshot(taskSource(sources.state.get())), TaskSnapshot::lifetime);
+    }
+
+    public Future<ObjectNode> tasks(Read read) {
+        var query = TaskRow.LIST.parse(read.parameters);
+        return render(
+                tasks.get(),
+                all -> query.page(all.rows(read.viewer), TaskRow::toJson).put("complete", all.complete()));
+    }
+
+    /** Returns empty if the task is unknown or hidden from the caller. */
+    public Future<Optional<ObjectNode>> task(Read read, TaskKey key) {
+        return vertx.executeBlocking(
+                () -> taskSource(read.viewer.state())
+                        .find(key)
+                        .filter(row -> row.visibleTo(read.viewer))
+                        .map(row -> row.toDetailJson(sources.authority.sandbox(read.caller, key))),
+                false);
+    }
+
+    public Future<ObjectNode> agents(Read read) {
+        var query = AgentRow.LIST.parse(read.parameters);
+        return vertx.executeBlocking(() -> query.page(AgentRow.all(read.viewer), AgentRow::toJson), false);
+    }
+
+    public Future<ObjectNode> agentPlugins(Read read) {
+        var query = AgentPluginRow.LIST.parse(read.parameters);
+        return vertx.executeBlocking(
+                () -> query.page(AgentPluginRow.all(read.viewer.state()), AgentPluginRow::toJson), false);
+    }
+
+    public Future<ObjectNode> frameworks(Read read) {
+        var query = FrameworkRow.LIST.parse(read.parameters);
+        return render(
+                tasks.get(),
+                all -> query.page(FrameworkRow.all(read.viewer, all, sources.excluded), FrameworkRow::toJson));
+    }
+
+    public Future<ObjectNode> roles(Read read) {
+        var query = RoleRow.LIST.parse(read.parameters);
+        return render(tasks.get(), all -> query.page(RoleRow.all(read.viewer, all, sources.excluded), RoleRow::toJson));
+    }
+
+    public Future<ObjectNode> workloads(Read read) {
+        var query = WorkloadRow.LIST.parse(read.parameters);
+        return render(readWorkloads(read), found -> {
+            var page = query.page(found.rows(), WorkloadRow::json);
+            found.unavailable().forEach(page.putArray("unavailable")::add);
+            return page;
+        });
+    }
+
+    public Future<ObjectNode> problems(Read read) {
+        var query = Problem.LIST.parse(read.parameters);
+        return render(readWorkloads(read), found -> query.page(findProblems(read, found), Problem::toJson));
+    }
+
+    public Future<ObjectNode> changes(Read read) {
+        var query = ChangeRow.LIST.parse(read.parameters);
+        var workloads = readWorkloads(read);
+        return tasks.get()
+                .compose(all -> render(
+                        workloads,
+                        found -> query.page(
+                                ChangeRow.all(read.viewer, sources.changes, all, found.rows()), ChangeRow::toJson)));
+    }
+
+    public Future<ObjectNode> summary(Read read) {
+        var workloads = sources.workloads.read(read.caller);
+        return tasks.get()
+                .compose(all -> render(
+                        workloads,
+                        found -> ClusterSummary.of(
+                                read.viewer, all, found.rows(), findProblems(read, found), Instant.now())));
+    }
+
+    /** Reads only the requested kinds, so that a slow plugin does not delay the lists of others. */
+    private Future<WorkloadIndex.Result> readWorkloads(Read read) {
+        var kinds = String.join(",", read.parameters.getOrDefault("kind", List.of()));
+        return sources.workloads.read(
+                read.caller,
+                kind -> kinds.isEmpty() || List.of(kinds.split(",", -1)).contains(kind));
+    }
+
+    private List<Problem> findProblems(Read read, WorkloadIndex.Result workloads) {
+        var plugins = sources.plugins.list().stream()
+                .filter(plugin -> sources.authority.seesPlugin(read.caller, plugin.id()))
+                .toList();
+        return new ProblemFinder()
+                .masters(sources.masters.get())
+                .plugins(plugins)
+                .cluster(read.viewer)
+                .workloads(workloads, Instant.now())
+                .problems();
+    }
+
+    private TaskSource taskSource(ClusterState state) {
+        return new TaskSource(state, sources.history, sources.plugins.listings());
+    }
+
+    private <T> Future<ObjectNode> render(Future<T> input, Function<T, ObjectNode> document) {
+        return input.compose(value -> vertx.executeBlocking(() -> document.apply(value), false));
+    }
+}

@@ -1,0 +1,56 @@
+package io.moorage.master.lists;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.master.changes.Subject;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.list.Listing;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** A condition that needs an operator's attention. */
+record Problem(boolean critical, String type, Subject subject, String title, String message, Optional<Instant> since) {
+    /** Likely causes come before their effects. */
+    private static final List<String> TYPES = List.of(
+            "master",
+            "restore",
+            "plugin",
+            "agent",
+            "crashing",
+            "stuck",
+            "unschedulable",
+            "unhealthy",
+            "failed",
+            "framework");
+
+    static final Listing<Problem> LIST = new Listing<>(
+                    "rank",
+                    Comparator.comparing((Problem row) -> row.since.orElse(Instant.MIN))
+                            .reversed()
+                            .thenComparing(Problem::title)
+                            .thenComparing(row -> row.subject.id()))
+            .search(row -> List.of(row.title, row.message))
+            .status(Problem::status, List.of("critical", "warning"))
+            .choice("type", Problem::type, TYPES)
+            .sort("rank", row -> (row.critical ? 0 : TYPES.size()) + TYPES.indexOf(row.type))
+            .sort("since", row -> row.since.orElse(null));
+
+    Problem(boolean critical, String type, Subject subject, String title, String message) {
+        this(critical, type, subject, title, message, Optional.empty());
+    }
+
+    String status() {
+        return critical ? "critical" : "warning";
+    }
+
+    ObjectNode toJson() {
+        var json = JsonText.object()
+                .put("status", status())
+                .put("type", type)
+                .put("title", title)
+                .put("message", message);
+        since.ifPresent(at -> json.put("since", at.toString()));
+        return json.set("subject", subject.toJson());
+    }
+}

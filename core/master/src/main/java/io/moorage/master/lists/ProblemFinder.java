@@ -1,0 +1,178 @@
+package io.moorage.master.lists;
+
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.DecidedFramework;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.RestoreHold;
+import io.moorage.master.changes.Subject;
+import io.moorage.master.plugins.PluginState;
+import io.moorage.master.plugins.PluginStatus;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects the problems that a viewer may see. */
+final class ProblemFinder {
+    /** How long a failed job that will not run again remains a problem. */
+    private static final Duration FAILURE_RETENTION = Duration.ofDays(1);
+
+    private static final Map<String, String> WORKLOAD_TITLES = Map.of(
+            "crashing",
+            " is in a crash loop",
+            "stuck",
+            " has a stuck deployment",
+            "unschedulable",
+            " cannot be placed",
+            "unhealthy",
+            " is unhealthy",
+            "failed",
+            " failed");
+
+    private final List<Problem> problems = new ArrayList<>();
+
+    List<Problem> problems() {
+        return problems;
+    }
+
+    /** Checks the document of {@code /moorage/v1/masters}. */
+    ProblemFinder masters(JsonObject document) {
+        var masters = document.getJsonArray("masters");
+        var silent = masters.stream()
+                .map(JsonObject.class::cast)
+                .filter(master -> "SILENT".equals(master.getString("state")))
+                .map(master -> master.getString("address"))
+                .toList();
+        int responding = masters.size() - silent.size();
+        int quorum = masters.size() / 2 + 1;
+        for (var address : silent) {
+            problems.add(new Problem(
+                    responding <= quorum,
+                    "master",
+                    new Subject(Subject.Type.MASTER, address),
+                    "Master %s is not responding".formatted(address),
+                    "%d of %d masters respond, and the cluster needs %d."
+                            .formatted(responding, masters.size(), quorum)));
+        }
+        return this;
+    }
+
+    ProblemFinder plugins(List<PluginStatus> plugins) {
+        for (var plugin : plugins) {
+            var condition = switch (plugin.state()) {
+                case FAILED -> "has failed";
+                case UNRESPONSIVE -> "is not responding";
+                case RESTARTING -> "is restarting";
+                case ENDED -> "was torn down";
+                case LOADING, STANDBY, RUNNING -> "";
+            };
+            if (!condition.isEmpty()) {
+                problems.add(new Problem(
+                        plugin.state() == PluginState.FAILED || plugin.state() == PluginState.UNRESPONSIVE,
+                        "plugin",
+                        new Subject(Subject.Type.PLUGIN, plugin.id()),
+                        "Plugin '%s' %s".formatted(plugin.id().isEmpty() ? plugin.source() : plugin.id(), condition),
+                        plugin.reason(),
+                        plugin.stops().stream().findFirst().map(PluginStatus.Stop::at)));
+            }
+        }
+        return this;
+    }
+
+    ProblemFinder cluster(Viewer viewer) {
+        var state = viewer.state();
+        if (state.decided().held()) {
+            problems.add(new Problem(true, "restore", Subject.CLUSTER, "The cluster is on hold", RestoreHold.MESSAGE));
+        }
+        if (state.decided().agents().values().stream().allMatch(AdmittedAgent::gone)) {
+            problems.add(new Problem(
+                    false, "agent", Subject.CLUSTER, "The cluster has no agents", "Start one with 'moor agent'."));
+        }
+        state.decided().agents().values().forEach(agent -> agent(state, agent));
+        state.agents().stream().filter(LiveAgent::connected).forEach(this::agentPlugins);
+        viewer.frameworks()
+                .filter(framework -> framework.plugin().isEmpty()
+                        && FrameworkRow.status(state, framework).equals("disconnected"))
+                .forEach(this::disconnected);
+        return this;
+    }
+
+    private void agent(ClusterState state, AdmittedAgent agent) {
+        var status = AgentRow.status(state, agent);
+        boolean unreachable = status.equals("unreachable");
+        if (unreachable || status.equals("disconnected")) {
+            problems.add(new Problem(
+                    unreachable,
+                    "agent",
+                    new Subject(Subject.Type.AGENT, agent.id().value()),
+                    "Agent '%s' is %s".formatted(agent.hostname(), status),
+                    unreachable
+                            ? "Its tasks may still be running. If the host will not return, mark the agent gone."
+                            : "The master is waiting for the agent to reconnect.",
+                    unreachable
+                            ? Optional.of(agent.since())
+                            : state.live().agent(agent).flatMap(LiveAgent::disconnectedAt)));
+        }
+    }
+
+    private void agentPlugins(LiveAgent agent) {
+        for (var plugin : agent.info().plugins()) {
+            if (!plugin.loaded() || !plugin.reason().isEmpty()) {
+                problems.add(new Problem(
+                        !plugin.loaded(),
+                        "plugin",
+                        new Subject(Subject.Type.AGENT, agent.id().value()),
+                        "Plugin '%s' %s on agent '%s'"
+                                .formatted(
+                                        plugin.id(),
+                                        plugin.loaded() ? "is unhealthy" : "has failed",
+                                        agent.info().hostname()),
+                        plugin.reason()));
+            }
+        }
+    }
+
+    private void disconnected(DecidedFramework framework) {
+        problems.add(new Problem(
+                false,
+                "framework",
+                new Subject(Subject.Type.FRAMEWORK, framework.id().value()),
+                "Framework '%s' is disconnected".formatted(framework.info().name()),
+                framework
+                        .failoverDeadline()
+                        .map(at -> "Its tasks will be killed unless its scheduler reconnects by %s."
+                                .formatted(at.truncatedTo(ChronoUnit.SECONDS)))
+                        .orElse("Its scheduler has not reconnected.")));
+    }
+
+    ProblemFinder workloads(WorkloadIndex.Result workloads, Instant now) {
+        if (!workloads.unavailable().isEmpty()) {
+            problems.add(new Problem(
+                    false,
+                    "plugin",
+                    Subject.CLUSTER,
+                    "Some workloads cannot be checked",
+                    "No list was received for these kinds: %s.".formatted(String.join(", ", workloads.unavailable()))));
+        }
+        for (var row : workloads.rows()) {
+            var title = WORKLOAD_TITLES.get(row.status());
+            if (title == null) {
+                continue;
+            }
+            var failedAt = row.changedAt().filter(at -> row.status().equals("failed"));
+            boolean recurs = row.details().has("nextRunAt") || row.details().has("parents");
+            if (recurs || failedAt.filter(now.minus(FAILURE_RETENTION)::isAfter).isEmpty()) {
+                boolean critical =
+                        row.status().equals("crashing") || row.status().equals("stuck");
+                problems.add(new Problem(
+                        critical, row.status(), row.subject(), row.title() + title, row.message(), failedAt));
+            }
+        }
+        return this;
+    }
+}

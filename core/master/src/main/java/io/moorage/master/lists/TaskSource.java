@@ -1,0 +1,140 @@
+package io.moorage.master.lists;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.PluginId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskStatus;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.link.WorkloadName;
+import io.moorage.master.history.Chronicle;
+import io.moorage.master.history.TaskStory;
+import io.moorage.master.plugins.PluginListing;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads task rows from a state and from the history of the tasks that have left it. */
+final class TaskSource {
+    private final ClusterState state;
+    private final Chronicle history;
+    private final Map<FrameworkId, Owner> owners = new HashMap<>();
+
+    /** A framework. The plugin and kind are empty unless it serves a workload kind. */
+    private record Owner(String name, String plugin, String kind) {}
+
+    TaskSource(ClusterState state, Chronicle history, List<PluginListing> plugins) {
+        this.state = state;
+        this.history = history;
+        var kinds = new HashMap<PluginId, String>();
+        plugins.forEach(plugin -> plugin.description().kinds().forEach(kind -> kinds.putIfAbsent(plugin.id(), kind)));
+        state.decided().frameworks().forEach((id, framework) -> {
+            var plugin = framework.plugin().filter(kinds::containsKey);
+            owners.put(
+                    id,
+                    new Owner(
+                            framework.info().name(),
+                            plugin.map(PluginId::value).orElse(""),
+                            plugin.map(kinds::get).orElse("")));
+        });
+    }
+
+    ClusterState state() {
+        return state;
+    }
+
+    void forEach(Consumer<TaskRow> action) {
+        for (var agent : state.agents()) {
+            agent.tasks()
+                    .values()
+                    .forEach(task ->
+                            action.accept(row(history.story(task), agent.info().hostname())));
+        }
+        // The history may be a turn ahead of the state, and frameworks may reuse task IDs.
+        var listed = new HashSet<TaskKey>();
+        owners.keySet().stream()
+                .flatMap(this::past)
+                .filter(task -> current(task.agentId(), task.key()).isEmpty()
+                        && current(task.key()).isEmpty()
+                        && listed.add(task.key()))
+                .map(this::row)
+                .forEach(action);
+    }
+
+    Optional<TaskRow> find(TaskKey key) {
+        return current(key)
+                .map(history::story)
+                .or(() -> past(key.frameworkId())
+                        .filter(task -> task.key().equals(key))
+                        .findFirst())
+                .map(this::row);
+    }
+
+    private Optional<LiveTask> current(TaskKey key) {
+        return state.live()
+                .framework(key.frameworkId())
+                .map(framework -> framework.tasks().get(key.taskId()))
+                .flatMap(agent -> current(agent, key));
+    }
+
+    private Optional<LiveTask> current(AgentId agentId, TaskKey key) {
+        return state.agent(agentId).map(agent -> agent.tasks().get(key));
+    }
+
+    private Stream<TaskStory> past(FrameworkId id) {
+        var past = history.framework(id);
+        return Stream.concat(past.unreachable().stream(), past.completed().reversed().stream());
+    }
+
+    private TaskRow row(TaskStory task) {
+        return row(
+                task,
+                state.decided()
+                        .agent(task.agentId())
+                        .map(AdmittedAgent::hostname)
+                        .orElse(""));
+    }
+
+    private TaskRow row(TaskStory task, String hostname) {
+        var owner = owners.getOrDefault(task.key().frameworkId(), new Owner("", "", ""));
+        return new TaskRow(
+                task,
+                owner.name,
+                hostname,
+                kind(owner, task.info()),
+                workload(owner, task.info()),
+                TaskRow.status(task, state.decided().killIntents().containsKey(task.key())),
+                TaskRow.latest(task).map(TaskStatus::timestamp).orElse(null));
+    }
+
+    private static String kind(Owner owner, TaskInfo task) {
+        if (owner.plugin.equals("service")) {
+            return task.group().isEmpty() ? "service" : "pod";
+        }
+        return owner.kind;
+    }
+
+    private static String workload(Owner owner, TaskInfo task) {
+        return switch (owner.plugin) {
+            case "" -> "";
+            case "batch" -> submission(task);
+            default -> WorkloadName.of(owner.plugin, task).id();
+        };
+    }
+
+    /** The history drops the environment, which leaves only the name of a step's task: {@code WORKFLOW--STEP}. */
+    private static String submission(TaskInfo task) {
+        var environment = task.command().environment();
+        int separator = task.name().lastIndexOf("--");
+        return environment.isEmpty() && separator > 0
+                ? task.name().substring(0, separator)
+                : environment.getOrDefault("MOORAGE_WORKFLOW", task.name());
+    }
+}

@@ -1,0 +1,99 @@
+package io.moorage.master.lists;
+
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.plugins.PluginHost;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The workloads of all plugins. They are read on demand, shared by all callers and filtered for each. Thread-safe. */
+public final class WorkloadIndex {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkloadIndex.class);
+    private static final Duration LIFETIME_PER_ROW = Duration.ofSeconds(2).dividedBy(5_000);
+    private static final long WAIT_SECONDS = 3;
+
+    private final Vertx vertx;
+    private final PluginHost plugins;
+    private final Authority authority;
+    private final BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send;
+    private final Map<String, SnapshotCache<List<WorkloadRow>>> byKind = new ConcurrentHashMap<>();
+
+    /** The visible workloads, and the kinds whose plugins did not respond. */
+    public record Result(List<WorkloadRow> rows, List<String> unavailable) {}
+
+    /** Creates the index. The futures that {@code send} returns must time out. */
+    public WorkloadIndex(
+            Vertx vertx,
+            PluginHost plugins,
+            Authority authority,
+            BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
+        this.vertx = vertx;
+        this.plugins = plugins;
+        this.authority = authority;
+        this.send = send;
+    }
+
+    /** Reads all kinds. The future never fails. */
+    public Future<Result> read(Caller caller) {
+        return read(caller, kind -> true);
+    }
+
+    Future<Result> read(Caller caller, Predicate<String> kinds) {
+        var reads = new TreeMap<String, Future<List<WorkloadRow>>>();
+        plugins.listings().stream()
+                .filter(plugin -> authority.mayUse(caller, plugin.id(), true))
+                .flatMap(plugin -> plugin.description().kinds().stream().filter(kind -> serves(plugin.id(), kind)))
+                .filter(kinds)
+                .forEach(kind -> reads.put(
+                        kind,
+                        byKind.computeIfAbsent(kind, this::newCache).get().timeout(WAIT_SECONDS, TimeUnit.SECONDS)));
+        return Future.join(List.copyOf(reads.values()))
+                .otherwiseEmpty()
+                .map(done -> collect(authority.requester(caller), reads));
+    }
+
+    /** A plugin may declare a kind whose path another plugin has claimed. */
+    private boolean serves(PluginId plugin, String kind) {
+        return plugins.answerer(SchedulerDescription.WORKLOADS_PATH + "/" + kind)
+                .map(owner -> owner.name().equals(plugin.value()))
+                .orElse(true);
+    }
+
+    private static Result collect(Requester caller, Map<String, Future<List<WorkloadRow>>> reads) {
+        var result = new Result(new ArrayList<>(), new ArrayList<>());
+        reads.forEach((kind, read) -> {
+            if (read.succeeded()) {
+                read.result().stream().filter(row -> caller.owns(row.role())).forEach(result.rows::add);
+            } else {
+                LOG.debug("Cannot list the workloads of kind '{}'.", kind, read.cause());
+                result.unavailable.add(kind);
+            }
+        });
+        return result;
+    }
+
+    private SnapshotCache<List<WorkloadRow>> newCache(String kind) {
+        var reader = new KindReader(
+                kind,
+                request -> send.apply(plugins.answerer(request.path()).orElseThrow(), request)
+                        .join());
+        return new SnapshotCache<>(vertx, reader::read, rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
+    }
+}

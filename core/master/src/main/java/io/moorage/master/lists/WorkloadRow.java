@@ -1,0 +1,130 @@
+package io.moorage.master.lists;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.master.changes.Subject;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.list.Listing;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A workload as its plugin reported it; see {@link ListEntry}. */
+public record WorkloadRow(
+        String kind,
+        String id,
+        Role role,
+        String status,
+        String message,
+        long ready,
+        long desired,
+        JsonNode resources,
+        JsonNode details,
+        List<Event> events) {
+    private static final int EVENTS_MAX = 5;
+    private static final List<String> STATUSES =
+            Stream.of(ListEntry.Status.values()).map(ListEntry.Status::label).toList();
+
+    static final Listing<WorkloadRow> LIST = new Listing<>(
+                    "id", Comparator.comparing(WorkloadRow::id).thenComparing(WorkloadRow::kind))
+            .search(WorkloadRow::texts)
+            .status(WorkloadRow::status, STATUSES)
+            .filter("kind", Filters.anyOf(WorkloadRow::kind))
+            .filter("role", Filters.withinRole(WorkloadRow::role))
+            .filter("type", Filters.anyOf(row -> row.details.path("type").asText()))
+            .choice("deploying", row -> String.valueOf(row.details.has("deployment")), List.of("true", "false"))
+            .filter("prefix", prefix -> row -> row.id.startsWith(prefix))
+            .sort("id", WorkloadRow::id)
+            .sort("kind", WorkloadRow::kind)
+            .sort("role", row -> row.role.value())
+            .sort("ready", WorkloadRow::ready)
+            .sort("desired", WorkloadRow::desired)
+            .sort("cpus", row -> row.resources.path("cpus").asDouble())
+            .sort("mem", row -> row.resources.path("mem").asDouble())
+            .sort("changedAt", row -> row.changedAt().orElse(null))
+            .sort("running", row -> row.details.path("running").asLong())
+            .sort("failed", row -> row.details.path("failed").asLong())
+            .sort("nextRunAt", row -> row.details.path("nextRunAt").textValue())
+            .sort("lastRunAt", row -> row.details.path("lastRunAt").textValue())
+            .sort("submittedAt", row -> row.details.path("submittedAt").textValue());
+
+    /** A recent change. The text completes a sentence about the workload. */
+    public record Event(Instant at, boolean warning, String text) {}
+
+    /** Also reads the plain summaries of a plugin that serves its kind without {@code KindRoutes}. */
+    static WorkloadRow read(String kind, JsonNode json) {
+        int status = STATUSES.indexOf(
+                json.path(json.has("status") ? "status" : "state").asText().toLowerCase(Locale.ROOT));
+        return new WorkloadRow(
+                kind,
+                json.path("id").asText(),
+                new Role(json.path("role").asText(Role.DEFAULT.value())),
+                status < 0 ? ListEntry.Status.RUNNING.label() : STATUSES.get(status),
+                json.path("message").asText(),
+                json.path("ready").asLong(),
+                json.path("desired").asLong(),
+                objectOrEmpty(json.path("resources")),
+                objectOrEmpty(json.path("details")),
+                json.path("events")
+                        .valueStream()
+                        .limit(EVENTS_MAX)
+                        .map(event -> new Event(
+                                Instant.ofEpochMilli(event.path("atMillis").asLong()),
+                                event.path("warning").asBoolean(),
+                                event.path("text").asText()))
+                        .toList());
+    }
+
+    private static JsonNode objectOrEmpty(JsonNode json) {
+        return json.isObject() ? json : JsonText.object();
+    }
+
+    public Optional<Instant> changedAt() {
+        return events.stream().map(Event::at).max(Comparator.naturalOrder());
+    }
+
+    Subject subject() {
+        return new Subject(Subject.Type.WORKLOAD, id, kind);
+    }
+
+    /** Returns the start of a sentence, such as {@code Service '/web'}. */
+    String title() {
+        var noun = switch (kind) {
+            case "cron" -> "Cron job";
+            case "batch" -> details.has("steps") ? "Workflow" : "Batch job";
+            default -> Character.toUpperCase(kind.charAt(0)) + kind.substring(1);
+        };
+        return noun + " '" + id + "'";
+    }
+
+    /** Times and generated IDs would match almost any number. */
+    private List<String> texts() {
+        var texts = new ArrayList<>(List.of(id, role.value()));
+        details.forEachEntry((name, value) -> {
+            if (value.isTextual() && !name.endsWith("At") && !name.equals("deployment")) {
+                texts.add(value.asText());
+            }
+        });
+        return texts;
+    }
+
+    public ObjectNode json() {
+        var json = JsonText.object()
+                .put("kind", kind)
+                .put("id", id)
+                .put("role", role.value())
+                .put("status", status)
+                .put("message", message)
+                .put("ready", ready)
+                .put("desired", desired);
+        changedAt().ifPresent(at -> json.put("changedAt", at.toString()));
+        json.set("resources", resources);
+        return json.set("details", details);
+    }
+}

@@ -1,0 +1,57 @@
+package io.moorage.master.lists;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.master.plugins.PluginState;
+import io.moorage.master.plugins.PluginStatus;
+import io.moorage.workload.json.JsonText;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ProblemFinderTest {
+    private static final Instant NOW = Instant.parse("2027-01-10T00:00:00Z");
+
+    @Test
+    void shouldRankCausesFirstAndDropOldFailures() {
+        var workloads = List.of(
+                row("batch", "old", "failed", 25),
+                row("batch", "new", "failed", 1),
+                row("service", "/big", "unschedulable", 25),
+                row("service", "/fine", "ready", 1),
+                row("pod", "/loop", "crashing", 25));
+        var masters = Stream.of("LEADS", "STANDS_BY", "SILENT")
+                .map(state -> JsonObject.of("state", state, "address", "m:5050"))
+                .toList();
+        var plugin = new PluginStatus(
+                "crew", "1", "", false, "", "master", PluginState.FAILED, "", List.of(), "", 0, 0, List.of());
+
+        var problems = new ProblemFinder()
+                .workloads(new WorkloadIndex.Result(workloads, List.of("crew")), NOW)
+                .plugins(List.of(plugin))
+                .masters(JsonObject.of("masters", new JsonArray(masters)))
+                .problems();
+
+        assertThat(Problem.LIST.parse(Map.of()).page(problems, Problem::toJson).findValuesAsText("title"))
+                .containsExactly(
+                        "Master m:5050 is not responding",
+                        "Plugin 'crew' has failed",
+                        "Pod '/loop' is in a crash loop",
+                        "Some workloads cannot be checked",
+                        "Service '/big' cannot be placed",
+                        "Batch job 'new' failed");
+    }
+
+    private static WorkloadRow row(String kind, String id, String status, int ageHours) {
+        var json = JsonText.object().put("id", id).put("status", status);
+        json.putArray("events")
+                .addObject()
+                .put("atMillis", NOW.minus(Duration.ofHours(ageHours)).toEpochMilli());
+        return WorkloadRow.read(kind, json);
+    }
+}

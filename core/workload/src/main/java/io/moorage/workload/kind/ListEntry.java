@@ -1,0 +1,142 @@
+package io.moorage.workload.kind;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.offer.OfferLedger;
+import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.TaskSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/** A builder for a workload's row in the lists of workloads, problems and recent changes. */
+@Experimental(since = "0.2")
+public final class ListEntry {
+    private static final int MESSAGE_LENGTH_MAX = 500;
+    private static final int COLUMN_LENGTH_MAX = 200;
+    private static final Duration PLACEMENT_GRACE = Duration.ofSeconds(2);
+
+    /** The condition of a workload, the worst first. */
+    public enum Status {
+        /** Its tasks keep exiting. */
+        CRASHING,
+        /** Its deployment missed a deadline. */
+        STUCK,
+        FAILED,
+        /** No offer suits its tasks. */
+        UNSCHEDULABLE,
+        UNHEALTHY,
+        WAITING,
+        /** Its deployment waits for an operator. */
+        PAUSED,
+        DEPLOYING,
+        STARTING,
+        STOPPING,
+        RUNNING,
+        READY,
+        /** It is idle until its next run. */
+        SCHEDULED,
+        /** It is disabled or scaled to zero. */
+        SUSPENDED,
+        SUCCEEDED;
+
+        private final String label = name().toLowerCase(Locale.ROOT);
+
+        public String label() {
+            return label;
+        }
+    }
+
+    private final Role role;
+    private final ObjectNode json = JsonText.object();
+
+    /** Starts a row with the status READY. */
+    public ListEntry(String id, Role role, long ready, long desired) {
+        this.role = role;
+        json.put("id", id)
+                .put("role", role.value())
+                .put("ready", ready)
+                .put("desired", desired)
+                .put("status", Status.READY.label());
+    }
+
+    /** Returns whether tasks that have waited for an offer since then count as unschedulable. */
+    public static boolean overdue(Instant since, Instant now) {
+        return !now.isBefore(since.plus(PLACEMENT_GRACE));
+    }
+
+    /** Returns whether the ledger has gone without a launch for long enough to count as unschedulable. */
+    public static boolean overdue(OfferLedger ledger, Instant now) {
+        return overdue(ledger.lastUsedAt().orElse(ledger.since()), now);
+    }
+
+    /** Sets the status and its cause, which may be empty. */
+    public ListEntry status(Status status, String message) {
+        json.put("status", status.label()).put("message", shorten(message, MESSAGE_LENGTH_MAX));
+        return this;
+    }
+
+    /** Sets the status UNSCHEDULABLE. The cause is the nearest miss, or else the report's own explanation. */
+    public ListEntry unschedulable(WaitingWork work) {
+        var cause = work.nearestMiss()
+                .map(miss -> miss.verdict().sentence())
+                .orElseGet(() -> String.join(" ", work.sentences()));
+        return status(
+                Status.UNSCHEDULABLE,
+                cause.isEmpty()
+                        ? "No resources are being offered to role '%s'. The cluster may be full, or the role at its quota."
+                                .formatted(role.value())
+                        : cause);
+    }
+
+    /** Sets the resources of one task, and the columns {@code image} and {@code command}. */
+    public ListEntry task(TaskSpec spec) {
+        var sizes = spec.sizes();
+        var resources = json.putObject("resources")
+                .put("cpus", sizes.cpus())
+                .put("mem", sizes.mem())
+                .put("disk", sizes.disk());
+        sizes.others().forEach((name, amount) -> resources.put(name, amount.units()));
+        return column("image", spec.image().orElse(""))
+                .column("command", spec.command().asShellLine());
+    }
+
+    /** Sets a searchable column, unless the text is empty. */
+    public ListEntry column(String name, String text) {
+        if (!text.isEmpty()) {
+            json.withObjectProperty("details").put(name, shorten(text, COLUMN_LENGTH_MAX));
+        }
+        return this;
+    }
+
+    public ListEntry column(String name, long number) {
+        json.withObjectProperty("details").put(name, number);
+        return this;
+    }
+
+    /** Adds one of the last few changes. The text completes a sentence about the workload: "was scaled to 3". */
+    public ListEntry event(Instant at, boolean warning, String text) {
+        json.withArrayProperty("events")
+                .addObject()
+                .put("atMillis", at.toEpochMilli())
+                .put("warning", warning)
+                .put("text", shorten(text, COLUMN_LENGTH_MAX));
+        return this;
+    }
+
+    Role role() {
+        return role;
+    }
+
+    ObjectNode toJson() {
+        return json;
+    }
+
+    private static String shorten(String text, int max) {
+        return text.length() <= max
+                ? text
+                : text.substring(0, Character.isLowSurrogate(text.charAt(max)) ? max - 1 : max) + "...";
+    }
+}

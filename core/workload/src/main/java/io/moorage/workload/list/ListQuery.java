@@ -1,0 +1,89 @@
+package io.moorage.workload.list;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.workload.json.JsonText;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A validated request for one page of a {@link Listing}. */
+@Experimental(since = "0.2")
+public final class ListQuery<T> {
+    private final Predicate<T> matches;
+    private final Function<T, String> status;
+    private final Set<String> statuses;
+    private final Comparator<T> order;
+    private final int offset;
+    private final int limit;
+
+    ListQuery(
+            Predicate<T> matches,
+            Function<T, String> status,
+            Set<String> statuses,
+            Comparator<T> order,
+            int offset,
+            int limit) {
+        this.matches = matches;
+        this.status = status;
+        this.statuses = statuses;
+        this.order = order;
+        this.offset = offset;
+        this.limit = limit;
+    }
+
+    /**
+     * Returns the {@code items} of the page, the {@code total} of all pages, and the {@code counts} by status before
+     * that filter. Only the rows up to the end of the page are sorted, and only those on it are rendered.
+     */
+    public ObjectNode page(Iterable<T> rows, Function<T, ? extends JsonNode> render) {
+        var counts = new HashMap<String, Integer>();
+        var first = new PriorityQueue<T>(order.reversed());
+        int total = 0;
+        for (var row : rows) {
+            if (matches.test(row)) {
+                var value = status.apply(row);
+                counts.merge(value, 1, Integer::sum);
+                if (selects(value)) {
+                    total++;
+                    keep(first, row);
+                }
+            }
+        }
+        counts.remove("");
+        var json = JsonText.object().put("total", total).put("offset", offset).put("limit", limit);
+        counts.forEach(json.putObject("counts")::put);
+        var items = json.putArray("items");
+        while (first.size() > offset) {
+            items.insert(0, render.apply(first.remove()));
+        }
+        return json;
+    }
+
+    /** Returns the matching rows of all pages, in order. */
+    public Stream<T> all(Collection<T> rows) {
+        return rows.stream()
+                .filter(matches)
+                .filter(row -> selects(status.apply(row)))
+                .sorted(order);
+    }
+
+    private boolean selects(String value) {
+        return statuses.isEmpty() || statuses.contains(value);
+    }
+
+    private void keep(PriorityQueue<T> first, T row) {
+        if (first.size() < (long) offset + limit) {
+            first.add(row);
+        } else if (!first.isEmpty() && order.compare(row, first.element()) < 0) {
+            first.remove();
+            first.add(row);
+        }
+    }
+}

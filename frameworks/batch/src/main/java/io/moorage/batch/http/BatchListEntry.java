@@ -1,0 +1,90 @@
+package io.moorage.batch.http;
+
+import io.moorage.batch.engine.BatchEngine;
+import io.moorage.batch.engine.Job;
+import io.moorage.batch.engine.Outcome;
+import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.ListEntry.Status;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** Builds the list row of one job, or of the jobs of a workflow. */
+record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
+    ListEntry build(String id) {
+        var first = jobs.getFirst();
+        long running = sum(job -> job.live().size());
+        var entry = new ListEntry(
+                        id,
+                        first.definition().role(),
+                        sum(job -> job.count(Outcome.Kind.SUCCEEDED)),
+                        sum(job -> job.tasks() - job.skipped()))
+                .column("running", running)
+                .column("failed", sum(Job::failed))
+                .column("submittedAt", first.createdAt().toString())
+                .event(first.createdAt(), false, "was submitted");
+        if (first.definition().step().isPresent()) {
+            entry.column("type", "workflow").column("steps", jobs.size());
+        } else {
+            entry.task(first.definition().spec())
+                    .column("type", "job")
+                    .column("command", first.definition().work().command(0));
+        }
+        if (first.removing()) {
+            return entry.status(Status.STOPPING, "");
+        }
+        if (jobs.stream().allMatch(Job::over)) {
+            return ended(entry);
+        }
+        return running > 0 ? entry.status(Status.RUNNING, failures()) : idle(entry);
+    }
+
+    private ListEntry ended(ListEntry entry) {
+        var status = sum(Job::failed) == 0 ? Status.SUCCEEDED : Status.FAILED;
+        jobs.stream()
+                .flatMap(job -> job.endedAt().stream())
+                .max(Comparator.naturalOrder())
+                .ifPresent(at ->
+                        entry.column("endedAt", at.toString()).event(at, status == Status.FAILED, status.label()));
+        return entry.status(status, failures());
+    }
+
+    private ListEntry idle(ListEntry entry) {
+        for (var job : jobs) {
+            var awaited = engine.state().awaited(job);
+            if (!awaited.isEmpty()) {
+                return entry.status(
+                        Status.WAITING, "Waiting for '%s' to succeed.".formatted(String.join("', '", awaited)));
+            }
+            if (job.pause().isPresent()) {
+                return entry.status(Status.WAITING, "Launches are delayed after recent launch failures.");
+            }
+            var work = engine.waitingWork(job);
+            if (work.waiting() > 0
+                    && work.ledger()
+                            .map(ledger -> ListEntry.overdue(ledger, now))
+                            .orElse(ListEntry.overdue(job.createdAt(), now))) {
+                return entry.unschedulable(work);
+            }
+        }
+        return entry.status(sum(Job::waiting) < sum(Job::tasks) ? Status.RUNNING : Status.WAITING, failures());
+    }
+
+    private String failures() {
+        long failed = sum(Job::failed);
+        var latest = jobs.stream().flatMap(job -> job.failures().stream()).max(Comparator.comparing(Job.Failure::at));
+        return failed == 0
+                ? ""
+                : "%d of %d failed. %s"
+                        .formatted(
+                                failed,
+                                sum(Job::tasks),
+                                latest.map(Job.Failure::sentence).orElse(""))
+                        .strip();
+    }
+
+    private long sum(ToLongFunction<Job> count) {
+        return jobs.stream().mapToLong(count).sum();
+    }
+}

@@ -1,0 +1,142 @@
+package io.moorage.service.http;
+
+import io.moorage.api.TaskState;
+import io.moorage.service.engine.App;
+import io.moorage.service.engine.Deployment;
+import io.moorage.service.engine.Exit;
+import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.LaunchDelay;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.ListEntry.Status;
+import io.moorage.workload.offer.WaitingWork;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the list row of an app or pod. */
+record AppListEntry(ServiceEngine engine, App app, Instant now) {
+    private static final int CRASH_LOOP_EXITS = 3;
+    private static final Duration EXIT_WINDOW = Duration.ofMinutes(5);
+    private static final Duration RECOVERED_AFTER = Duration.ofMinutes(1);
+
+    /** Only repeated failures lead to such a delay, and it may spread them over more than the window. */
+    private static final Duration LONG_DELAY = Duration.ofSeconds(30);
+
+    private static final Set<TaskState> AGENT_LOSSES = Set.of(
+            TaskState.TASK_UNREACHABLE,
+            TaskState.TASK_LOST,
+            TaskState.TASK_GONE,
+            TaskState.TASK_GONE_BY_OPERATOR,
+            TaskState.TASK_UNKNOWN);
+
+    ListEntry build() {
+        int ready = 0;
+        int running = 0;
+        int unhealthy = 0;
+        for (var instance : engine.state().instances(app.id())) {
+            ready += instance.works() ? 1 : 0;
+            running += instance.running() ? 1 : 0;
+            unhealthy += instance.healthy().orElse(true) ? 0 : 1;
+        }
+        var entry = new ListEntry(app.id().value(), app.definition().roles().role(), ready, desired())
+                .task(app.definition().spec())
+                .column("running", running)
+                .column("unhealthy", unhealthy)
+                .column("deployment", deployment().map(Deployment::id).orElse(""));
+        addEvents(entry);
+        var problem = withProblem(entry, ready, unhealthy);
+        return problem.isPresent() ? problem.get() : withProgress(entry, ready);
+    }
+
+    private void addEvents(ListEntry entry) {
+        boolean first = engine.state().versions(app.id()).indexOf(app.configVersion()) == 0;
+        entry.event(app.configVersion(), false, first ? "was created" : "was updated or restarted");
+        if (app.lastScalingAt().isAfter(app.configVersion())) {
+            entry.event(app.lastScalingAt(), false, "was scaled to " + desired());
+        }
+    }
+
+    private Optional<ListEntry> withProblem(ListEntry entry, int ready, int unhealthy) {
+        return crash(ready)
+                .map(exit -> entry.status(Status.CRASHING, exit.sentence()))
+                .or(() -> deployment().flatMap(Deployment::failure).map(cause -> entry.status(Status.STUCK, cause)))
+                .or(() -> unplaced().map(entry::unschedulable))
+                .or(() -> unhealthy > 0
+                        ? Optional.of(entry.status(Status.UNHEALTHY, failingChecks()))
+                        : Optional.empty());
+    }
+
+    private ListEntry withProgress(ListEntry entry, int ready) {
+        var deployment = deployment();
+        if (deployment.isPresent()) {
+            if (deployment.get().paused()) {
+                return entry.status(Status.PAUSED, "The deployment is paused.");
+            }
+            return deployment.get().step(app.id()).canary()
+                            && engine.progress(app.id()).reached()
+                    ? entry.status(Status.PAUSED, "The canaries are ready for promotion.")
+                    : entry.status(Status.DEPLOYING, failingChecks());
+        }
+        if (ready >= desired()) {
+            return entry.status(desired() == 0 ? Status.SUSPENDED : Status.READY, "");
+        }
+        if (engine.state().instances(app.id()).stream().anyMatch(Instance::unreachable)) {
+            return entry.status(Status.UNHEALTHY, "Some instances are on unreachable agents.");
+        }
+        return delayedUntil()
+                .map(at -> entry.status(Status.WAITING, "The next launch is delayed after a failure."))
+                .orElseGet(() -> entry.status(Status.STARTING, failingChecks()));
+    }
+
+    /** Returns the latest exit of a crash loop, which continues through the moments in which an instance runs. */
+    private Optional<Exit> crash(int ready) {
+        var exits = engine.state().history(app.id()).exits().stream()
+                .filter(exit -> !exit.version().isBefore(app.configVersion()) && !AGENT_LOSSES.contains(exit.state()))
+                .toList();
+        if (exits.size() < CRASH_LOOP_EXITS || desired() == 0) {
+            return Optional.empty();
+        }
+        var latest = exits.getFirst();
+        boolean frequent =
+                exits.get(CRASH_LOOP_EXITS - 1).at().plus(EXIT_WINDOW).isAfter(now);
+        boolean recovered =
+                ready >= desired() && latest.at().plus(RECOVERED_AFTER).isBefore(now);
+        boolean delayed =
+                delayedUntil().filter(latest.at().plus(LONG_DELAY)::isBefore).isPresent();
+        return (frequent || delayed) && !recovered ? Optional.of(latest) : Optional.empty();
+    }
+
+    /** Leaves out the engine's full explanation, which is too expensive for thousands of waiting apps. */
+    private Optional<WaitingWork> unplaced() {
+        return engine.ledger(app.id())
+                .filter(ledger ->
+                        ListEntry.overdue(ledger, now) && delayedUntil().isEmpty())
+                .map(ledger -> new WaitingWork(
+                        app.id().value(),
+                        engine.frameworkId(),
+                        1,
+                        app.definition().roles().claim(),
+                        app.definition().spec().sizes(),
+                        Optional.of(ledger),
+                        List.of()));
+    }
+
+    private Optional<Instant> delayedUntil() {
+        return engine.delay(app, now).map(LaunchDelay::notBefore).filter(at -> !ListEntry.overdue(at, now));
+    }
+
+    private String failingChecks() {
+        return String.join(" ", engine.failingChecks(app));
+    }
+
+    private Optional<Deployment> deployment() {
+        return engine.state().deploymentOf(app.id());
+    }
+
+    private int desired() {
+        return app.definition().instances();
+    }
+}
