@@ -1,6 +1,10 @@
 package io.moorage.workload.list;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Experimental;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.workload.http.Answer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -107,6 +111,17 @@ public final class Listing<T> {
                 order(given.getOrDefault("sort", defaultSort)),
                 number(given, "offset", 0, Integer.MAX_VALUE),
                 number(given, "limit", LIMIT_DEFAULT, LIMIT_MAX));
+    }
+
+    /** Responds with the requested page, or with status 400 if a parameter is invalid. */
+    public Response respond(Request request, Iterable<T> rows, Function<T, ? extends JsonNode> render) {
+        ListQuery<T> query;
+        try {
+            query = parse(request.query());
+        } catch (IllegalArgumentException invalid) {
+            return Answer.message(400, String.valueOf(invalid.getMessage()));
+        }
+        return Answer.json(200, query.page(rows, render));
     }
 
     private Comparator<T> order(String key) {

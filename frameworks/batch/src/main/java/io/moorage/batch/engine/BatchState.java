@@ -192,6 +192,10 @@ public final class BatchState {
     }
 
     void launched(Job job, LiveTask task) {
+        if (job.startedAt().isEmpty()) {
+            job.start(Optional.of(task.launchedAt()));
+            changedCourses.add(job.id());
+        }
         job.launched(task);
         keep(job, task);
         writer.put(StateKey.task(task.taskId()), StateCodec.writeTask(task));
@@ -237,6 +241,9 @@ public final class BatchState {
 
     void end(Job job, Optional<Instant> at) {
         job.end(at);
+        if (at.isEmpty()) {
+            job.start(job.live().stream().map(LiveTask::launchedAt).findFirst());
+        }
         changedCourses.add(job.id());
         waitingFor(job.id()).forEach(this::touch);
     }

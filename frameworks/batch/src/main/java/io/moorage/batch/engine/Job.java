@@ -51,6 +51,7 @@ public final class Job {
     private int unreachable;
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
+    private Optional<Instant> startedAt = Optional.empty();
     private Optional<Instant> endedAt = Optional.empty();
     private Optional<Backoff> pause = Optional.empty();
 
@@ -94,6 +95,11 @@ public final class Job {
 
     public Instant createdAt() {
         return createdAt;
+    }
+
+    /** Returns the time of the first launch since the job was submitted, or retried after it had finished. */
+    public Optional<Instant> startedAt() {
+        return startedAt;
     }
 
     /** When its last task ended, unless it has been asked for more since. */
@@ -324,6 +330,10 @@ public final class Job {
 
     void remove() {
         removing = true;
+    }
+
+    void start(Optional<Instant> at) {
+        startedAt = at;
     }
 
     void end(Optional<Instant> at) {

@@ -63,6 +63,7 @@ final class StateCodec {
     /** What of a job changes now and then, its definition apart. */
     static ObjectNode writeCourse(Job job) {
         var json = begin(VERSION).put("removing", job.removing());
+        job.startedAt().ifPresent(at -> time(json, "startedAt", at));
         job.endedAt().ifPresent(at -> time(json, "endedAt", at));
         job.laterTags()
                 .forEach((launch, tag) -> json.withObjectProperty("laterTags").put(launch.toString(), tag));
@@ -78,6 +79,7 @@ final class StateCodec {
                 .toList();
         StoredJson.texts(json, "laterTags")
                 .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
+        into.start(optionalTime(json, "startedAt"));
         into.restore(json.path("removing").asBoolean(), optionalTime(json, "endedAt"), agents);
     }
 

@@ -40,9 +40,15 @@ public final class Api {
             case 2 ->
                 switch (rest.get(1)) {
                     case "results" -> results.handle(call, rest.get(0));
+                    case "status" -> new StatusRoute(engine).handle(turn, call, rest.get(0));
+                    case "tasks" -> new TaskRoutes(engine).list(call, rest.get(0));
                     case "retry" -> jobs.handleRetry(call, rest.get(0));
                     default -> unknown(call);
                 };
+            case 3 ->
+                rest.get(1).equals("tasks")
+                        ? new TaskRoutes(engine).kill(turn, call, rest.get(0), rest.get(2))
+                        : unknown(call);
             default -> unknown(call);
         };
     }

@@ -42,6 +42,7 @@ final class JobJson {
             }
         }
         json.put("createdAt", job.createdAt().toString());
+        job.startedAt().ifPresent(at -> json.put("startedAt", at.toString()));
         job.endedAt().ifPresent(at -> json.put("endedAt", at.toString()));
         addEstimate(json, job, now);
         return json;
@@ -90,7 +91,7 @@ final class JobJson {
                         .put("sentence", prefix + failure.sentence()));
     }
 
-    private static List<String> sentences(Job job, BatchEngine engine, Instant now) {
+    static List<String> sentences(Job job, BatchEngine engine, Instant now) {
         var sentences = new ArrayList<String>();
         long unsettled =
                 job.live().stream().filter(task -> !engine.settled(task)).count();

@@ -115,7 +115,7 @@ final class JobRoutes {
                                 : JobWriter.write(jobs.getFirst().definition()));
     }
 
-    private static ObjectNode summary(Turn turn, String id, List<Job> jobs) {
+    static ObjectNode summary(Turn turn, String id, List<Job> jobs) {
         return isWorkflow(id, jobs)
                 ? WorkflowJson.summary(Workflow.of(jobs), turn.now())
                 : JobJson.summary(jobs.getFirst(), turn.now());

@@ -97,7 +97,7 @@ final class ResultRoutes {
         return json;
     }
 
-    private static String state(Job job, int ordinal) {
+    static String state(Job job, int ordinal) {
         var kind = job.kind(ordinal);
         if (kind == Outcome.Kind.NONE) {
             var pending = job.skipped() > 0 ? "skipped" : "waiting";
@@ -106,7 +106,7 @@ final class ResultRoutes {
         return kind.failed() ? "failed" : "succeeded";
     }
 
-    private static ObjectNode result(Job job, int ordinal, int index, String state) {
+    static ObjectNode result(Job job, int ordinal, int index, String state) {
         var json = JsonText.object().put("index", index).put("state", state);
         job.definition().step().ifPresent(step -> json.put("step", step.name()));
         job.definition()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** What users ask for. Each either changes the state, or answers why it does not and changes nothing. */
 public final class Commands {
@@ -104,13 +105,22 @@ public final class Commands {
         if (!job.policy().dataProcessing()) {
             return Optional.of("Job '%s' does not track progress. Set 'dataProcessingJobType'.".formatted(job.name()));
         }
-        var task = state.instances(job.name()).stream()
+        return withTask(job.name(), taskId, instance -> state.put(instance.plusElements(elements)));
+    }
+
+    /** Kills one task of a job. Its run is not retried. */
+    public Optional<String> killTask(JobName name, String taskId) {
+        return withTask(name, taskId, instance -> runs.stop(instance, Stop.KILLED));
+    }
+
+    private Optional<String> withTask(JobName name, String taskId, Consumer<Instance> action) {
+        var task = state.instances(name).stream()
                 .filter(instance -> instance.taskId().value().equals(taskId))
                 .findFirst();
-        task.ifPresent(instance -> state.put(instance.plusElements(elements)));
+        task.ifPresent(action);
         return task.isPresent()
                 ? Optional.empty()
-                : Optional.of("Job '%s' has no active task '%.255s'.".formatted(job.name(), taskId));
+                : Optional.of("Job '%s' has no active task '%.255s'.".formatted(name, taskId));
     }
 
     /** Ends what runs of a job and cancels what waits. */

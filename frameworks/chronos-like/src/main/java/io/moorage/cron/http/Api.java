@@ -51,6 +51,8 @@ public final class Api {
             case "dependency" -> create(turn, call, JobReader::readDependent);
             case "dry-run" ->
                 call.rest().isEmpty() ? new DryRunRoute(engine).handle(turn, call) : ChronosAnswer.unknown(call);
+            case "definition" -> new DefinitionRoutes(engine).handle(turn, call);
+            case "status" -> get(call, turn, new StatusRoute(engine)::handle);
             case "jobs" -> get(call, turn, jobs::list);
             case "job" -> jobs.handle(turn, call);
             case "run" -> new RunRoutes(engine).run(turn, call);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
+import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
@@ -43,10 +44,8 @@ record DryRunRoute(CronEngine engine) {
         } catch (IllegalArgumentException invalidName) {
             return ChronosAnswer.bad("Field 'pending' must map job names to lists of job names.");
         }
-        var read =
-                job.path("parents").isEmpty() ? JobReader.readScheduled(job, turn.now()) : JobReader.readDependent(job);
         return respond(
-                read,
+                read(turn, job),
                 given -> new JobAccess(engine.state(), turn.caller())
                         .admit(
                                 given,
@@ -62,7 +61,11 @@ record DryRunRoute(CronEngine engine) {
         return Answer.json(200, json);
     }
 
-    private static <T> Response respond(Result<T> result, Function<T, Response> onSuccess) {
+    static Result<JobDefinition> read(Turn turn, ObjectNode job) {
+        return job.path("parents").isEmpty() ? JobReader.readScheduled(job, turn.now()) : JobReader.readDependent(job);
+    }
+
+    static <T> Response respond(Result<T> result, Function<T, Response> onSuccess) {
         return switch (result) {
             case Result.Ok<T> ok -> onSuccess.apply(ok.value());
             case Result.Refused<T> refused -> ChronosAnswer.bad(refused.sentence());

@@ -51,6 +51,7 @@ final class JobJson {
                         .put("due", Timestamps.print(instance.run().due()))
                         .put("attempt", instance.run().attempt())
                         .put("agentId", instance.agentId().value())
+                        .put("stagedAt", Timestamps.print(instance.stagedAt()))
                         .put("host", instance.host()));
         var history = ours.putArray("history");
         engine.state().history(job.name()).entries().forEach(entry -> write(history.addObject(), entry));

@@ -8,7 +8,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import java.util.Optional;
 
-/** {@code task/kill/NAME} and {@code task/ID}. */
+/** {@code task/kill/NAME[/TASK]} and {@code task/ID}. */
 final class TaskRoutes {
     private final CronEngine engine;
 
@@ -18,12 +18,15 @@ final class TaskRoutes {
 
     Response handle(Turn turn, Call call) {
         var path = call.rest();
-        if (path.size() == 2 && path.get(0).equals("kill")) {
+        if ((path.size() == 2 || path.size() == 3) && path.get(0).equals("kill")) {
             return call.method().equals("DELETE")
                     ? new JobAccess(engine.state(), turn.caller())
                             .withName(
                                     path.get(1),
-                                    name -> ChronosAnswer.done(engine.commands().kill(turn, name)))
+                                    name -> ChronosAnswer.done(
+                                            path.size() == 2
+                                                    ? engine.commands().kill(turn, name)
+                                                    : engine.commands().killTask(name, path.get(2))))
                     : ChronosAnswer.method(call, "DELETE");
         }
         if (path.size() == 1) {

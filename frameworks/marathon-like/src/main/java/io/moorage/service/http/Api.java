@@ -2,13 +2,18 @@ package io.moorage.service.http;
 
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
+import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.TenantView;
+import io.moorage.service.model.Refusal;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends each request to its routes. Answers to changes are in the batch of their puts, so they leave after the commit. */
 public final class Api {
@@ -23,6 +28,8 @@ public final class Api {
     private final DeploymentRoutes deployments;
     private final InfoRoutes info;
     private final DryRunRoute dryRun;
+    private final DefinitionRoutes definitions;
+    private final StatusRoutes status;
 
     /** @param config the plugin's own settings, of which {@code /v2/info} shows some */
     public Api(ServiceEngine engine, Map<String, String> config) {
@@ -35,6 +42,8 @@ public final class Api {
         deployments = new DeploymentRoutes(engine);
         info = new InfoRoutes(engine, config);
         dryRun = new DryRunRoute(engine);
+        definitions = new DefinitionRoutes(engine);
+        status = new StatusRoutes(engine);
     }
 
     public Response handle(Turn turn, Request request) {
@@ -57,6 +66,9 @@ public final class Api {
             case "tasks" -> tasks.handleAll(turn, call, rest);
             case "queue" -> queue.handle(turn, call, rest);
             case "groups" -> groups.handle(turn, call, rest);
+            case "definition" -> definitions.handle(turn, call, rest);
+            case "status" -> status.status(turn, call, rest);
+            case "instances" -> status.instances(turn, call, rest);
             case "history" -> history.history(turn, call, rest);
             case "rollback" -> history.rollBack(turn, call, rest);
             case "deployments" -> deployments.handle(turn, call, rest);
@@ -89,6 +101,15 @@ public final class Api {
             return apps.restart(turn, call, path.subList(0, size - 1));
         }
         return last.equals("*") ? apps.below(turn, call, path.subList(0, size - 1)) : apps.handleOne(turn, call, path);
+    }
+
+    static Response withAppOrPod(TenantView view, List<String> path, Function<App, Response> then) {
+        return AppRoutes.withId(
+                path, id -> view.app(id).map(then).orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
+    }
+
+    static Response only(String method, Call call, Supplier<Response> then) {
+        return call.method().equals(method) ? then.get() : method(call, method);
     }
 
     static Response unknown(Call call) {

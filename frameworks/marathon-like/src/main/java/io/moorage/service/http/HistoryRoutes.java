@@ -1,25 +1,30 @@
 package io.moorage.service.http;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppWriter;
-import io.moorage.service.model.Refusal;
 import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The extensions {@code GET /v2/history/APP} and {@code POST /v2/rollback/APP}. */
 record HistoryRoutes(ServiceEngine engine) {
     Response history(Turn turn, Call call, List<String> path) {
-        return call.method().equals("GET") ? withApp(turn, path, app -> history(turn, app)) : Api.method(call, "GET");
+        return call.method().equals("GET")
+                ? withApp(turn, path, app -> history(turn, app, call.flag("definitions", true)))
+                : Api.method(call, "GET");
     }
 
-    private Response history(Turn turn, App app) {
+    private Response history(Turn turn, App app, boolean definitions) {
         var json = JsonText.object().put("id", app.id().value());
         engine.deployments()
                 .rollbackTarget(turn, app)
@@ -35,7 +40,24 @@ record HistoryRoutes(ServiceEngine engine) {
                 entry.set("definition", AppWriter.write(earlier.definition()));
             });
         }
+        if (!definitions) {
+            replaceDefinitionsWithChanges(versions);
+        }
         return Answer.json(200, json);
+    }
+
+    /** Lists the top-level fields in which each version differs from the one before it. */
+    private static void replaceDefinitionsWithChanges(ArrayNode newestFirst) {
+        for (int i = 0; i < newestFirst.size(); i++) {
+            var entry = (ObjectNode) newestFirst.get(i);
+            var after = entry.remove("definition");
+            var before = newestFirst.path(i + 1).optional("definition").orElse(after);
+            Stream.concat(after.propertyStream(), before.propertyStream())
+                    .map(Map.Entry::getKey)
+                    .distinct()
+                    .filter(field -> !after.path(field).equals(before.path(field)))
+                    .forEach(entry.putArray("changed")::add);
+        }
     }
 
     Response rollBack(Turn turn, Call call, List<String> path) {
@@ -60,8 +82,6 @@ record HistoryRoutes(ServiceEngine engine) {
     }
 
     private Response withApp(Turn turn, List<String> path, Function<App, Response> then) {
-        return AppRoutes.withId(
-                path,
-                id -> engine.view(turn).app(id).map(then).orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
+        return Api.withAppOrPod(engine.view(turn), path, then);
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.service.http;
 
+import static io.moorage.service.http.Api.only;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The routes of {@code /v2/pods}. A subresource follows the pod's ID after two colons. */
@@ -93,6 +94,11 @@ record PodRoutes(ServiceEngine engine) {
         var parts = path.split("/", 2);
         return switch (parts.length == 1 ? path : parts[0] + "/") {
             case "status" -> only("GET", call, () -> Answer.json(200, new PodStatusJson(engine, turn, pod).status()));
+            case "restart" ->
+                only(
+                        "POST",
+                        call,
+                        () -> AppRoutes.change(engine.commands().restart(turn, pod.id(), call.flag("force", false))));
             case "versions" -> only("GET", call, () -> versions(pod));
             case "versions/" -> only("GET", call, () -> version(turn, pod, parts[1]));
             case "instances" ->
@@ -144,10 +150,6 @@ record PodRoutes(ServiceEngine engine) {
                 .addAll(chosen.stream()
                         .map(new PodStatusJson(engine, turn, pod)::instance)
                         .toList());
-    }
-
-    private static Response only(String method, Call call, Supplier<Response> then) {
-        return call.method().equals(method) ? then.get() : Api.method(call, method);
     }
 
     static <T> Response ifOk(Result<T> result, Function<T, Response> then) {

@@ -56,7 +56,7 @@ public record Autoscale(
         });
     }
 
-    void write(ObjectNode app) {
+    public void write(ObjectNode app) {
         var json = app.putObject(FIELD).put("minInstances", minInstances).put("maxInstances", maxInstances);
         cpuPercent.ifPresent(percent -> json.put("cpuPercent", percent));
         memPercent.ifPresent(percent -> json.put("memPercent", percent));
