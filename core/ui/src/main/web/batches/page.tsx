@@ -24,7 +24,15 @@ export function BatchPage({ id }: { id: string }) {
         title={id}
         parent={job?.workflow ? [`Workflow ${job.workflow}`, href(['batches', job.workflow])] : KINDS.batch.list}
         status={job && <StatusBadge status={job.state} />}
-        description={job && [job.steps ? 'Workflow' : 'Batch job', ' · submitted ', <Time iso={job.createdAt} />, job.endedAt && ' · finished ', <Time iso={job.endedAt} />]}
+        description={
+          job && [
+            job.steps ? 'Workflow' : 'Batch job',
+            ' · submitted ',
+            <Time iso={job.createdAt} />,
+            job.endedAt && ' · finished ',
+            <Time iso={job.endedAt} />,
+          ]
+        }
       >
         {job && <Controls job={job} />}
       </PageHeader>
@@ -73,7 +81,9 @@ function tabs(status: BatchStatus): Tab[] {
     ...(steps ? [{ id: 'steps', title: 'Steps', count: steps.length, render: () => <Steps workflow={id} steps={steps} /> }] : []),
     { id: 'tasks', title: 'Tasks', count: job.tasks, render: () => <BatchTasks job={job} frameworkId={frameworkId} /> },
     { id: 'timeline', title: 'Timeline', render: () => <BatchTimeline job={job} /> },
-    ...(upstream.length + downstream.length > 0 ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }] : []),
+    ...(upstream.length + downstream.length > 0
+      ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }]
+      : []),
     ...(job.workflow ? [] : [{ id: 'usage', title: 'Usage', render: () => <UsagePlots kind="batch" workload={id} /> }]),
     { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} facts={facts} /> },
   ];

@@ -19,7 +19,15 @@ export function Progress({ job }: { job: BatchProgress }) {
   return (
     <div role="progressbar" aria-label={`Progress of ${job.id}`} aria-valuemax={tasks} aria-valuenow={doneCount(job)} aria-valuetext={text}>
       {text}
-      <Meter total={tasks} segments={[{ value: succeeded, tone: 'good' }, { value: failed, tone: 'bad' }, { value: skipped, tone: 'neutral' }, { value: live, tone: 'info' }]} />
+      <Meter
+        total={tasks}
+        segments={[
+          { value: succeeded, tone: 'good' },
+          { value: failed, tone: 'bad' },
+          { value: skipped, tone: 'neutral' },
+          { value: live, tone: 'info' },
+        ]}
+      />
     </div>
   );
 }

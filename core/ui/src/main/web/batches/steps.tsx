@@ -22,7 +22,11 @@ const parentsOf = ({ after = [], afterFailure = [], afterAlways = [] }: BatchSte
 ];
 
 const conditionOf = ({ after, afterFailure, afterAlways }: BatchStep): string =>
-  [after && `${after.join(' and ')} succeeded`, afterFailure && `${afterFailure.join(' or ')} failed`, afterAlways && `${afterAlways.join(' and ')} finished`]
+  [
+    after && `${after.join(' and ')} succeeded`,
+    afterFailure && `${afterFailure.join(' or ')} failed`,
+    afterAlways && `${afterAlways.join(' and ')} finished`,
+  ]
     .filter(Boolean)
     .join('; ');
 
@@ -32,8 +36,15 @@ export function Steps({ workflow, steps }: { workflow: string; steps: BatchStep[
       <ActionButton
         label={`Rerun from ${name}`}
         class="small"
-        question={{ title: `Rerun from ${name}?`, text: 'This step and all steps that depend on it will run again.', action: 'Rerun steps' }}
-        run={() => retry(workflow, { from: name })}>Rerun</ActionButton>
+        question={{
+          title: `Rerun from ${name}?`,
+          text: 'This step and all steps that depend on it will run again.',
+          action: 'Rerun steps',
+        }}
+        run={() => retry(workflow, { from: name })}
+      >
+        Rerun
+      </ActionButton>
     );
   const columns: Column<BatchStep>[] = [
     { id: 'name', title: 'Step', value: (step) => step.name, cell: (step) => <a href={href(['batches', step.id])}>{step.name}</a> },
@@ -52,6 +63,14 @@ export function Steps({ workflow, steps }: { workflow: string; steps: BatchStep[
 }
 
 export function Dependencies({ job, upstream, downstream }: BatchStatus) {
-  const own = { ...node(job, upstream.map(({ id }) => ({ name: id }))), current: true };
-  return <Graph nodes={[...upstream.map((other) => node(other, [])), own, ...downstream.map((other) => node(other, [{ name: own.name }]))]} />;
+  const own = {
+    ...node(
+      job,
+      upstream.map(({ id }) => ({ name: id })),
+    ),
+    current: true,
+  };
+  return (
+    <Graph nodes={[...upstream.map((other) => node(other, [])), own, ...downstream.map((other) => node(other, [{ name: own.name }]))]} />
+  );
 }

@@ -20,14 +20,33 @@ export function BatchTasks({ job, frameworkId }: { job: Batch; frameworkId?: str
     return (
       <>
         {task.state === 'live' && task.taskId && <KillButton small kind="batch" workload={jobId} taskId={task.taskId} />}
-        {task.state === 'failed' && <ActionButton label={`Retry ${nameOf(task)}`} class="small" run={() => retry(jobId, { indices: `${task.index}-${task.index}` })}>Retry</ActionButton>}{' '}
+        {task.state === 'failed' && (
+          <ActionButton label={`Retry ${nameOf(task)}`} class="small" run={() => retry(jobId, { indices: `${task.index}-${task.index}` })}>
+            Retry
+          </ActionButton>
+        )}{' '}
         <OutputButton {...task} />
       </>
     );
   };
   const columns: Column<Result>[] = [
-    { id: 'index', title: 'Task', sortable: true, cell: (task) => [<TaskLink frameworkId={frameworkId} {...task}>{nameOf(task)}</TaskLink>, <small>{pairs(task.parameters)}</small>] },
-    { id: 'status', title: 'Status', sortable: true, cell: (task) => <StatusBadge status={task.state === 'live' ? 'running' : task.state} /> },
+    {
+      id: 'index',
+      title: 'Task',
+      sortable: true,
+      cell: (task) => [
+        <TaskLink frameworkId={frameworkId} {...task}>
+          {nameOf(task)}
+        </TaskLink>,
+        <small>{pairs(task.parameters)}</small>,
+      ],
+    },
+    {
+      id: 'status',
+      title: 'Status',
+      sortable: true,
+      cell: (task) => <StatusBadge status={task.state === 'live' ? 'running' : task.state} />,
+    },
     { id: 'result', title: 'Result', value: (task) => task.sentence ?? (task.exitCode === undefined ? '' : `Exit code ${task.exitCode}`) },
     { id: 'tries', title: 'Attempts', sortable: true, numeric: true, value: (task) => task.tries },
     { id: 'actions', title: 'Actions', numeric: true, cell: actions },
@@ -47,7 +66,9 @@ function taskSpan(task: TaskRow): Span[] {
   const { id, status, startedAt, updatedAt } = task;
   const lane = `Task ${id.split('.').at(-2)}`; // The ID is JOB.TAG.INDEX.LAUNCH.
   const end = isActive(task) ? undefined : updatedAt;
-  return startedAt ? [{ lane, status: status === 'finished' ? 'succeeded' : status, start: startedAt, end, href: taskHref({ ...task, taskId: id }) }] : [];
+  return startedAt
+    ? [{ lane, status: status === 'finished' ? 'succeeded' : status, start: startedAt, end, href: taskHref({ ...task, taskId: id }) }]
+    : [];
 }
 
 /** The steps of a workflow, or a job with its most recent tasks. */

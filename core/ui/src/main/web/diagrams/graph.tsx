@@ -27,7 +27,9 @@ function layOut(nodes: GraphNode[]) {
   const graph = new dagre.graphlib.Graph().setGraph({ rankdir: 'LR', nodesep: 20, ranksep: 56, marginx: 4, marginy: 4 });
   // Positions serve as IDs, because dagre keeps IDs in plain objects, where "constructor" is taken.
   const ids = new Map(nodes.map(({ name }, index) => [name, String(index)]));
-  const edges = nodes.flatMap(({ parents }, index) => parents.map(({ name, condition }) => ({ v: ids.get(name)!, w: String(index), condition })));
+  const edges = nodes.flatMap(({ parents }, index) =>
+    parents.map(({ name, condition }) => ({ v: ids.get(name)!, w: String(index), condition })),
+  );
   const shown = edges.slice(0, EDGES_MAX);
   ids.forEach((id) => graph.setNode(id, { ...NODE }));
   shown.forEach(({ v, w, condition }) => graph.setEdge(v, w, condition ? { width: 56, height: 16, labelpos: 'c' } : {}));
@@ -48,7 +50,8 @@ function layOut(nodes: GraphNode[]) {
 }
 
 function curve(points: Point[]): string {
-  const segment = ({ x, y }: Point, from?: Point) => (from ? `C${(from.x + x) / 2},${from.y} ${(from.x + x) / 2},${y} ${x},${y}` : `M${x},${y}`);
+  const segment = ({ x, y }: Point, from?: Point) =>
+    from ? `C${(from.x + x) / 2},${from.y} ${(from.x + x) / 2},${y} ${x},${y}` : `M${x},${y}`;
   return points.map((point, index) => segment(point, points[index - 1])).join('');
 }
 
@@ -66,7 +69,11 @@ export function Graph({ nodes }: { nodes: GraphNode[] }) {
           {edges.map(({ path, condition, x, y }) => (
             <>
               <path d={path} marker-end="url(#arrow)" stroke-dasharray={condition && '4 4'} />
-              {condition && <text x={x} y={y}>{condition}</text>}
+              {condition && (
+                <text x={x} y={y}>
+                  {condition}
+                </text>
+              )}
             </>
           ))}
         </svg>

@@ -30,8 +30,8 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
     <Notice tone="warn">
       <div class="section">
         <p>
-          <strong>This definition was changed while you were editing it.</strong> Your edit has not been applied. Merging keeps the changes below,
-          except in fields and lists that you also changed. You can review the result.
+          <strong>This definition was changed while you were editing it.</strong> Your edit has not been applied. Merging keeps the changes
+          below, except in fields and lists that you also changed. You can review the result.
         </p>
         <CodeView label="Concurrent changes" original={pretty(base.definition)} text={pretty(latest.definition)} />
         <div class="row">

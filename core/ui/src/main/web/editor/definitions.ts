@@ -86,5 +86,8 @@ export const KINDS = { service, pod, cron, batch, workflow };
 export const readDefinition = (kind: DefinitionKind, id: string) => call<Stored>('GET', kind.readPath(id));
 
 /** Fails with 412 unless the revision is the stored one. A dry run returns the definition with its defaults. */
-export const writeDefinition = (kind: DefinitionKind, definition: Definition, options: { revision?: string; dryRun?: boolean; force?: boolean }) =>
-  call<Stored>('POST', withQuery(kind.writePath, options), definition);
+export const writeDefinition = (
+  kind: DefinitionKind,
+  definition: Definition,
+  options: { revision?: string; dryRun?: boolean; force?: boolean },
+) => call<Stored>('POST', withQuery(kind.writePath, options), definition);

@@ -37,7 +37,8 @@ export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
   const [tone, advice] = STATES[state];
 
   const cancel = async () => {
-    if (edited && !(await confirm({ title: 'Discard your changes?', text: 'They have not been applied.', action: 'Discard changes' }))) return;
+    if (edited && !(await confirm({ title: 'Discard your changes?', text: 'They have not been applied.', action: 'Discard changes' })))
+      return;
     discard();
     location.hash = back;
   };
@@ -57,7 +58,11 @@ export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
               {unchanged ? 'No changes to apply.' : advice}
             </p>
             {problems.map((problem) => (
-              <button type="button" class={`editor-problem tone-${problem.severity === 'error' ? 'bad' : 'warn'}`} onClick={() => select({ ...problem })}>
+              <button
+                type="button"
+                class={`editor-problem tone-${problem.severity === 'error' ? 'bad' : 'warn'}`}
+                onClick={() => select({ ...problem })}
+              >
                 {problem.where && <code>{problem.where}</code>} {problem.message}
               </button>
             ))}
@@ -74,7 +79,14 @@ export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
         </div>
       </div>
       {reviewed && (
-        <ReviewDialog kind={kind} draft={draft} preview={reviewed} onApplied={applied} onConflict={() => update({ ...draft })} onClose={() => review(undefined)} />
+        <ReviewDialog
+          kind={kind}
+          draft={draft}
+          preview={reviewed}
+          onApplied={applied}
+          onConflict={() => update({ ...draft })}
+          onClose={() => review(undefined)}
+        />
       )}
     </>
   );

@@ -1,6 +1,7 @@
 /** Formats, compares and merges JSON values. */
 
-export const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const pretty = (value: unknown): string => JSON.stringify(value, null, 2);
 

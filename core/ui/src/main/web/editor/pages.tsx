@@ -22,7 +22,9 @@ export function EditPage({ kind, id }: { kind: DefinitionKind; id: string }) {
     <>
       <PageHeader title={`Edit ${id}`} parent={[id, back]} />
       <Loaded result={useOriginal(kind, id)}>
-        {(base) => <DefinitionForm kind={kind} draftKey={kind.readPath(id)} initial={{ base, text: pretty(base.definition) }} back={back} />}
+        {(base) => (
+          <DefinitionForm kind={kind} draftKey={kind.readPath(id)} initial={{ base, text: pretty(base.definition) }} back={back} />
+        )}
       </Loaded>
     </>
   );

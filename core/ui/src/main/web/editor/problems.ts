@@ -16,7 +16,9 @@ export function syntaxProblem(text: string): Problem | undefined {
   const root = parseTree(text, errors, { disallowComments: true });
   if (!errors[0]) return root?.type === 'object' ? undefined : fieldProblem(text, '', 'The definition must be a JSON object.');
   const { error, offset, length } = errors[0];
-  const words = printParseErrorCode(error).replace(/\B[A-Z]/g, ' $&').toLowerCase();
+  const words = printParseErrorCode(error)
+    .replace(/\B[A-Z]/g, ' $&')
+    .toLowerCase();
   const where = `Line ${text.slice(0, offset).split('\n').length}`;
   return { severity: 'error', message: `Invalid JSON: ${words}.`, where, from: offset, to: offset + length };
 }
@@ -40,7 +42,9 @@ export function fieldProblem(text: string, path: string, message: string, severi
 
 /** Spells out Marathon's error codes. */
 const readable = (message: string): string =>
-  message.replace(/^error\.expected\.(?:js)?(\w+)$/, 'Wrong type: expected $1.').replace(/^error\.path\.missing$/, 'This field is required.');
+  message
+    .replace(/^error\.expected\.(?:js)?(\w+)$/, 'Wrong type: expected $1.')
+    .replace(/^error\.path\.missing$/, 'This field is required.');
 
 export function serverProblems(text: string, { body, message }: ApiError): Problem[] {
   if (Array.isArray(body.details) && body.details.length > 0) {

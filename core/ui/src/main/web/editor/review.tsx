@@ -29,8 +29,16 @@ export function ReviewDialog({ kind, draft: { text, base }, preview, onApplied, 
     }
   };
   return (
-    <FormDialog wide title={`${base ? 'Update' : 'Create'} ${id}`} submit={base ? 'Apply changes' : 'Create'} onSubmit={apply} onClose={onClose}>
-      <p class="muted">{base ? 'These are the differences from the current definition.' : 'This is the complete definition, including defaults.'}</p>
+    <FormDialog
+      wide
+      title={`${base ? 'Update' : 'Create'} ${id}`}
+      submit={base ? 'Apply changes' : 'Create'}
+      onSubmit={apply}
+      onClose={onClose}
+    >
+      <p class="muted">
+        {base ? 'These are the differences from the current definition.' : 'This is the complete definition, including defaults.'}
+      </p>
       <CodeView label="Changes" text={pretty(preview.definition)} original={base && pretty(base.definition)} />
       {override.checkbox}
     </FormDialog>

@@ -24,7 +24,10 @@ async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Va
   if (syntax) return { state: 'invalid', problems: [syntax] };
   const definition = JSON.parse(text) as Definition;
   if (base && definition[kind.idField] !== base.definition[kind.idField]) {
-    return { state: 'invalid', problems: [fieldProblem(text, `/${kind.idField}`, 'This field cannot be changed. Use Clone to create a copy.')] };
+    return {
+      state: 'invalid',
+      problems: [fieldProblem(text, `/${kind.idField}`, 'This field cannot be changed. Use Clone to create a copy.')],
+    };
   }
   try {
     const preview = await writeDefinition(kind, definition, { revision: base?.revision, dryRun: true, force: true });

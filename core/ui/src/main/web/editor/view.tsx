@@ -26,7 +26,9 @@ export const code = (text: string | undefined) => text && <code>{text}</code>;
 
 /** One NAME=VALUE per line, or nothing if there are none. */
 export function pairs(values: Record<string, unknown> = {}) {
-  const lines = Object.entries(values).map(([name, value]) => <p>{code(`${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`)}</p>);
+  const lines = Object.entries(values).map(([name, value]) => (
+    <p>{code(`${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`)}</p>
+  ));
   return lines.length > 0 && lines;
 }
 

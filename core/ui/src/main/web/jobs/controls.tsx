@@ -18,7 +18,11 @@ export function JobControls({ job: { name, disabled, finished, scheduled } }: { 
       <ActionButton
         label="Remove"
         class="danger"
-        question={{ title: `Remove ${name}?`, text: 'Running tasks will be killed, and the job and its history will be deleted.', action: 'Remove job' }}
+        question={{
+          title: `Remove ${name}?`,
+          text: 'Running tasks will be killed, and the job and its history will be deleted.',
+          action: 'Remove job',
+        }}
         run={() => call('DELETE', jobPath('job', name)).then(() => navigate(['jobs']))}
       />
     </>
@@ -35,7 +39,11 @@ export function ActivityControls({ job: { name, active, queued, backfills } }: {
         <ActionButton
           label="Cancel runs"
           class="danger"
-          question={{ title: `Cancel the runs of ${name}?`, text: 'Running tasks will be killed and waiting runs dropped. The schedule continues.', action: 'Cancel all runs' }}
+          question={{
+            title: `Cancel the runs of ${name}?`,
+            text: 'Running tasks will be killed and waiting runs dropped. The schedule continues.',
+            action: 'Cancel all runs',
+          }}
           run={() => call('DELETE', jobPath('task/kill', name))}
         />
       )}
@@ -56,7 +64,9 @@ function parseParameter(line: string): [string, string] {
 
 function ParametersDialog({ name, onClose }: DialogProps) {
   const submit = async (form: FormData) => {
-    const lines = String(form.get('parameters')).split(/\r?\n/).filter((line) => line.trim());
+    const lines = String(form.get('parameters'))
+      .split(/\r?\n/)
+      .filter((line) => line.trim());
     await call('POST', jobPath('run', name), { parameters: Object.fromEntries(lines.map(parseParameter)) });
     toast('The run is queued.');
   };
@@ -70,7 +80,8 @@ function ParametersDialog({ name, onClose }: DialogProps) {
 }
 
 function BackfillDialog({ name, onClose }: DialogProps) {
-  const submit = (form: FormData) => call('POST', jobPath('backfill', name), Object.fromEntries(form)).then(() => toast('The backfill is queued.'));
+  const submit = (form: FormData) =>
+    call('POST', jobPath('backfill', name), Object.fromEntries(form)).then(() => toast('The backfill is queued.'));
   return (
     <FormDialog title={`Backfill ${name}`} submit="Start backfill" onSubmit={submit} onClose={onClose}>
       <p>The job will run once for each scheduled time on these days, oldest first.</p>

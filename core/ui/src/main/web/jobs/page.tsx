@@ -36,7 +36,12 @@ export function JobPage({ name }: { name: string }) {
   const definition = useData<Stored<JobDefinition>>(definitionPath, { intervalMillis: Infinity, keepPrevious: true }).data?.definition;
   return (
     <>
-      <PageHeader title={name} parent={KINDS.cron.list} status={<WorkloadStatus kind="cron" id={name} />} description={definition?.description}>
+      <PageHeader
+        title={name}
+        parent={KINDS.cron.list}
+        status={<WorkloadStatus kind="cron" id={name} />}
+        description={definition?.description}
+      >
         {result.data && <JobControls job={result.data} />}
       </PageHeader>
       <Loaded result={result}>
@@ -47,7 +52,12 @@ export function JobPage({ name }: { name: string }) {
             </Reasons>
             <div class="columns">
               <Card title="Overview">
-                <Facts items={[...(definition ? mainFacts(definition) : []), ['Results', `${formatNumber(job.successCount)} succeeded, ${formatNumber(job.errorCount)} failed`]]} />
+                <Facts
+                  items={[
+                    ...(definition ? mainFacts(definition) : []),
+                    ['Results', `${formatNumber(job.successCount)} succeeded, ${formatNumber(job.errorCount)} failed`],
+                  ]}
+                />
               </Card>
               {job.scheduled && <NextRuns slots={job.nextSlots} />}
             </div>
@@ -63,7 +73,11 @@ const tabs = (job: CronJob): Tab[] => [
   { id: 'runs', title: 'Runs', render: () => <Runs job={job} /> },
   { id: 'dependencies', title: 'Dependencies', render: () => <Dependencies job={job} /> },
   { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="cron" workload={job.name} /> },
-  { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.revision} kind="cron" id={job.name} facts={policyFacts} /> },
+  {
+    id: 'definition',
+    title: 'Definition',
+    render: () => <DefinitionView key={job.revision} kind="cron" id={job.name} facts={policyFacts} />,
+  },
 ];
 
 const mainFacts = (job: JobDefinition): Fact[] => [

@@ -10,7 +10,8 @@ import type { CronJob, Run } from './api';
 const statusOf = (run: Run): string => (run.missed ? 'missed' : humanize(run.outcome ?? 'running'));
 const dueOf = (run: Run): string => run.due ?? run.first ?? '';
 const startOf = (run: Run): string => run.startedAt ?? run.stagedAt ?? run.endedAt ?? dueOf(run);
-const secondsOf = ({ startedAt, endedAt }: Run): number => (startedAt && endedAt ? Math.max(0, Date.parse(endedAt) - Date.parse(startedAt)) / 1000 : 0);
+const secondsOf = ({ startedAt, endedAt }: Run): number =>
+  startedAt && endedAt ? Math.max(0, Date.parse(endedAt) - Date.parse(startedAt)) / 1000 : 0;
 
 function resultOf({ exit, count = 1, message }: Run): string | undefined {
   if (exit?.code !== undefined) return `Exit code ${exit.code}`;
@@ -21,20 +22,35 @@ function resultOf({ exit, count = 1, message }: Run): string | undefined {
 
 export function Runs({ job: { name, frameworkId, running, history, active } }: { job: CronJob }) {
   const runs = [...running].reverse().concat(history);
-  const span = (run: Run): Span => ({ lane: statusOf(run), status: statusOf(run), start: startOf(run), end: run.endedAt ?? run.last, href: taskHref({ frameworkId, ...run }) });
+  const span = (run: Run): Span => ({
+    lane: statusOf(run),
+    status: statusOf(run),
+    start: startOf(run),
+    end: run.endedAt ?? run.last,
+    href: taskHref({ frameworkId, ...run }),
+  });
   const columns: Column<Run>[] = [
     {
       id: 'due',
       title: 'Scheduled for',
       value: (run) => `${dueOf(run)} ${formatTime(dueOf(run))}`,
-      cell: (run) => <TaskLink frameworkId={frameworkId} {...run}>{formatTime(dueOf(run))}</TaskLink>,
+      cell: (run) => (
+        <TaskLink frameworkId={frameworkId} {...run}>
+          {formatTime(dueOf(run))}
+        </TaskLink>
+      ),
     },
     { id: 'status', title: 'Status', value: statusOf, cell: (run) => <StatusBadge status={statusOf(run)} /> },
     { id: 'result', title: 'Result', value: resultOf },
     { id: 'started', title: 'Started', value: startOf, cell: (run) => !run.missed && <Time iso={startOf(run)} /> },
     { id: 'duration', title: 'Duration', numeric: true, value: secondsOf, cell: (run) => run.startedAt && formatDuration(secondsOf(run)) },
     { id: 'attempt', title: 'Attempt', numeric: true, value: ({ attempt }) => (attempt === undefined ? undefined : attempt + 1) },
-    { id: 'host', title: 'Agent', value: (run) => run.host, cell: (run) => run.agentId && <a href={href(['agents', run.agentId])}>{run.host}</a> },
+    {
+      id: 'host',
+      title: 'Agent',
+      value: (run) => run.host,
+      cell: (run) => run.agentId && <a href={href(['agents', run.agentId])}>{run.host}</a>,
+    },
     {
       id: 'actions',
       title: 'Actions',
@@ -49,7 +65,14 @@ export function Runs({ job: { name, frameworkId, running, history, active } }: {
   return (
     <>
       <Timeline spans={runs.map(span).sort((a, b) => b.lane.localeCompare(a.lane))} />
-      <ClientTable title="Runs" columns={columns} rows={runs} rowKey={(run) => run.taskId ?? runs.indexOf(run)} defaultSort="-started" empty="This job has not run yet.">
+      <ClientTable
+        title="Runs"
+        columns={columns}
+        rows={runs}
+        rowKey={(run) => run.taskId ?? runs.indexOf(run)}
+        defaultSort="-started"
+        empty="This job has not run yet."
+      >
         {active > running.length && <a href={href(['tasks'], { q: name })}>All {plural(active, 'active task')}</a>}
       </ClientTable>
       <OutputPanel frameworkId={frameworkId} fallback={runs.find((run) => run.taskId)} />

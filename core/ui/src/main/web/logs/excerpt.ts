@@ -47,6 +47,9 @@ export function prepend(excerpt: Excerpt, chunk: Excerpt): Excerpt {
 export function splitLines({ offset, bytes }: Excerpt): { offset: number; text: string }[] {
   const decoder = new TextDecoder();
   const starts = lineStarts(bytes);
-  const lines = starts.map((start, index) => ({ offset: offset + start, text: decoder.decode(bytes.subarray(start, starts[index + 1]), { stream: true }) }));
+  const lines = starts.map((start, index) => ({
+    offset: offset + start,
+    text: decoder.decode(bytes.subarray(start, starts[index + 1]), { stream: true }),
+  }));
   return offset > 0 && (starts[1] ?? Infinity) < 1024 ? lines.slice(1) : lines;
 }

@@ -20,7 +20,11 @@ export function parseLines(excerpt: Excerpt): Line[] {
   return splitLines(excerpt).map(({ offset, text }) => {
     // A progress bar redraws its line after a carriage return.
     const clean = text.replace(ESCAPE, '$1');
-    const shown = clean.split('\r').filter((part) => part.replace(STYLE, '')).at(-1) ?? '';
+    const shown =
+      clean
+        .split('\r')
+        .filter((part) => part.replace(STYLE, ''))
+        .at(-1) ?? '';
     const styled = active.join('') + shown;
     for (const style of clean.match(STYLE) ?? []) active = RESET.test(style) ? [style] : [...active, style].slice(-CARRIED_STYLES_MAX);
     return { offset, styled, plain: shown.replace(STYLE, '') };
@@ -29,7 +33,8 @@ export function parseLines(excerpt: Excerpt): Line[] {
 
 export const searchPattern = (search: string): RegExp => new RegExp(`(${search.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})`, 'i');
 
-const highlight = (text: string, search: string) => (search ? text.split(searchPattern(search)).map((part, index) => (index % 2 ? <mark>{part}</mark> : part)) : text);
+const highlight = (text: string, search: string) =>
+  search ? text.split(searchPattern(search)).map((part, index) => (index % 2 ? <mark>{part}</mark> : part)) : text;
 
 function colored(styled: string, search: string) {
   return Anser.ansiToJson(styled, { remove_empty: true }).map(({ content, fg, bg, decorations }) => {

@@ -22,7 +22,12 @@ export interface LogState {
 }
 
 export class LogReader {
-  readonly state = new Store<LogState>({ excerpt: { offset: 0, bytes: new Uint8Array() }, following: true, firstOffset: 0, skipped: false });
+  readonly state = new Store<LogState>({
+    excerpt: { offset: 0, bytes: new Uint8Array() },
+    following: true,
+    firstOffset: 0,
+    skipped: false,
+  });
   private timer?: number;
   private stopped = false;
 
@@ -48,7 +53,12 @@ export class LogReader {
     const from = Math.max(0, offset - EARLIER_BYTES);
     try {
       const chunk = await this.read(from, offset - from);
-      this.update({ excerpt: prepend(this.state.get().excerpt, chunk), firstOffset: chunk.offset > from ? chunk.offset : 0, skipped: false, error: undefined });
+      this.update({
+        excerpt: prepend(this.state.get().excerpt, chunk),
+        firstOffset: chunk.offset > from ? chunk.offset : 0,
+        skipped: false,
+        error: undefined,
+      });
     } catch (error) {
       this.fail(error);
     }

@@ -26,7 +26,10 @@ function describe({ excerpt, fileSize, firstOffset, following, skipped, error }:
 
 /** Shows and follows one file of a sandbox. The children start the toolbar. */
 export function LogViewer({ place, path, children }: { place: Place; path: string; children?: ComponentChildren }) {
-  const reader = useMemo(() => new LogReader((offset, length) => readChunk(place, path, offset, length)), [place.taskId, place.agentId, path]);
+  const reader = useMemo(
+    () => new LogReader((offset, length) => readChunk(place, path, offset, length)),
+    [place.taskId, place.agentId, path],
+  );
   const state = useStore(reader.state);
   const { excerpt, following, firstOffset, fileSize } = state;
   const [search, setSearch] = useQuery('find');
@@ -64,7 +67,14 @@ export function LogViewer({ place, path, children }: { place: Place; path: strin
         {children}
         <div class="search-box">
           <Icon icon={Search} />
-          <input type="search" aria-label="Search loaded lines" placeholder="Search loaded lines" maxLength={200} value={search} onInput={(event) => setSearch(event.currentTarget.value)} />
+          <input
+            type="search"
+            aria-label="Search loaded lines"
+            placeholder="Search loaded lines"
+            maxLength={200}
+            value={search}
+            onInput={(event) => setSearch(event.currentTarget.value)}
+          />
         </div>
         <span class="muted spacer">{search && `${formatNumber(rows.length)} of ${plural(lines.length, 'line')}`}</span>
         <label class="log-option">
@@ -78,7 +88,16 @@ export function LogViewer({ place, path, children }: { place: Place; path: strin
         </button>
         <ActionButton label="Download" run={() => download(place, path)} />
       </div>
-      <div ref={pane} class={wrap ? 'log wrap' : 'log'} role="log" aria-live="off" aria-label={path} tabIndex={0} data-testid="tail" onScroll={pauseIfScrolledUp}>
+      <div
+        ref={pane}
+        class={wrap ? 'log wrap' : 'log'}
+        role="log"
+        aria-live="off"
+        aria-label={path}
+        tabIndex={0}
+        data-testid="tail"
+        onScroll={pauseIfScrolledUp}
+      >
         {rows}
         {rows.length === 0 && fileSize !== undefined && <p>{search ? 'No loaded line matches.' : 'This file is empty.'}</p>}
       </div>

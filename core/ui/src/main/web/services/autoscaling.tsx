@@ -31,7 +31,15 @@ export function Autoscaling({ id, settings }: { id: string; settings: NonNullabl
               ]}
             />
           </Card>
-          <ClientTable title="Decisions" prefix="decisions." columns={COLUMNS} rows={decisions} rowKey={(row) => row.at} defaultSort="-at" empty="Autoscaling has not changed the number of instances yet." />
+          <ClientTable
+            title="Decisions"
+            prefix="decisions."
+            columns={COLUMNS}
+            rows={decisions}
+            rowKey={(row) => row.at}
+            defaultSort="-at"
+            empty="Autoscaling has not changed the number of instances yet."
+          />
         </>
       )}
     </Loaded>

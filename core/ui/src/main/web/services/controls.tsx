@@ -47,7 +47,12 @@ function ScaleDialog({ service, onClose }: { service: Service; onClose: () => vo
   };
   return (
     <FormDialog title={`Scale ${service.id}`} submit={`Scale ${service.kind}`} onSubmit={submit} onClose={onClose}>
-      <Field label="Number of instances" hint={service.autoscale ? 'Autoscaling will adjust this number, unless it is 0.' : '0 stops all instances and keeps the definition.'}>
+      <Field
+        label="Number of instances"
+        hint={
+          service.autoscale ? 'Autoscaling will adjust this number, unless it is 0.' : '0 stops all instances and keeps the definition.'
+        }
+      >
         <input type="number" min={0} step={1} required value={count} onInput={(event) => setCount(event.currentTarget.value)} />
       </Field>
       {override.checkbox}

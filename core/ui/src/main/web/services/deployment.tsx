@@ -51,7 +51,8 @@ function InstanceBar({ title, counts, desired }: { title: string; counts: Instan
   const total = entries.reduce((sum, [, count]) => sum + count, 0);
   return (
     <div>
-      <strong>{title}</strong> <span class="muted">{entries.map(([status, count]) => `${formatNumber(count)} ${status}`).join(', ') || 'none'}</span>
+      <strong>{title}</strong>{' '}
+      <span class="muted">{entries.map(([status, count]) => `${formatNumber(count)} ${status}`).join(', ') || 'none'}</span>
       <Meter total={Math.max(total, desired)} segments={entries.map(([status, value]) => ({ value, tone: statusTone(status) }))} />
     </div>
   );

@@ -9,7 +9,8 @@ import { CodeView } from '../editor/view';
 import { formatTime } from '../format';
 import { type History, type Service, type Version, historyPath, servicePath } from './api';
 
-const useVersion = (id: string, version: string) => useData<Stored>(servicePath('definition', id, { version }), { intervalMillis: Infinity });
+const useVersion = (id: string, version: string) =>
+  useData<Stored>(servicePath('definition', id, { version }), { intervalMillis: Infinity });
 
 /** With `keepCount`, the number of instances is not a difference. A version compared with itself is shown whole. */
 function VersionDiff({ id, from, to, keepCount }: { id: string; from: string; to: string; keepCount?: boolean }) {
@@ -18,7 +19,11 @@ function VersionDiff({ id, from, to, keepCount }: { id: string; from: string; to
   const compare = ({ definition: old }: Stored, { definition }: Stored) => {
     const text = pretty(keepCount ? { ...definition, instances: old.instances, scaling: old.scaling } : definition);
     if (from === to) return <CodeView label="Changes" text={text} />;
-    return text === pretty(old) ? <Empty>The configurations are identical.</Empty> : <CodeView label="Changes" original={pretty(old)} text={text} />;
+    return text === pretty(old) ? (
+      <Empty>The configurations are identical.</Empty>
+    ) : (
+      <CodeView label="Changes" original={pretty(old)} text={text} />
+    );
   };
   return <Loaded result={before}>{(old) => <Loaded result={after}>{(next) => compare(old, next)}</Loaded>}</Loaded>;
 }
@@ -56,7 +61,9 @@ export function RollbackDialog({ service, version, onClose }: { service: Service
   const submit = () => call('POST', servicePath('rollback', service.id, { version: target })).then(() => toast('Rolling back.'));
   return (
     <FormDialog wide danger title={title} submit={`Roll back ${service.kind}`} onSubmit={submit} onClose={onClose}>
-      <p>This restores the configuration of {formatTime(target)}, keeps the number of instances, and overrides any deployment in progress.</p>
+      <p>
+        This restores the configuration of {formatTime(target)}, keeps the number of instances, and overrides any deployment in progress.
+      </p>
       <VersionDiff id={service.id} from={service.version} to={target} keepCount />
     </FormDialog>
   );
@@ -76,7 +83,11 @@ export function VersionHistory({ service }: { service: Service }) {
         </span>
       ),
     },
-    { id: 'changed', title: 'Changed fields', value: (row) => row.changed.join(', ') || (row.version === versions.at(-1) ? 'Oldest version' : 'None') },
+    {
+      id: 'changed',
+      title: 'Changed fields',
+      value: (row) => row.changed.join(', ') || (row.version === versions.at(-1) ? 'Oldest version' : 'None'),
+    },
     {
       id: 'outcome',
       title: 'Outcome',
@@ -108,7 +119,16 @@ export function VersionHistory({ service }: { service: Service }) {
   ];
   return (
     <Loaded result={result}>
-      {(history) => <ClientTable title="Versions" prefix="versions." columns={columns} rows={history.versions} rowKey={(row) => row.version} defaultSort="-version" />}
+      {(history) => (
+        <ClientTable
+          title="Versions"
+          prefix="versions."
+          columns={columns}
+          rows={history.versions}
+          rowKey={(row) => row.version}
+          defaultSort="-version"
+        />
+      )}
     </Loaded>
   );
 }

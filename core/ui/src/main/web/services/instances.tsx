@@ -46,11 +46,23 @@ export function Instances({ service: { id, kind, frameworkId, lastExits } }: { s
       id: 'id',
       title: 'Instance',
       sortable: true,
-      cell: (row) => (pod ? <span title={row.id}>{row.id.replace(/instance-([^.]{8})[^.]*$/, '$1')}</span> : <TaskLink frameworkId={frameworkId} {...firstTask(row)} />),
+      cell: (row) =>
+        pod ? (
+          <span title={row.id}>{row.id.replace(/instance-([^.]{8})[^.]*$/, '$1')}</span>
+        ) : (
+          <TaskLink frameworkId={frameworkId} {...firstTask(row)} />
+        ),
     },
     { id: 'status', title: 'Status', sortable: true, cell: (row) => <StatusBadge status={row.status} /> },
-    ...(pod ? [{ id: 'containers', title: 'Containers', cell: (row: Instance) => <Containers instance={row} frameworkId={frameworkId} /> }] : []),
-    { id: 'version', title: 'Version', sortable: true, cell: (row) => <span title={formatTime(row.version)}>{row.outdated ? <Badge tone="warn">old</Badge> : 'current'}</span> },
+    ...(pod
+      ? [{ id: 'containers', title: 'Containers', cell: (row: Instance) => <Containers instance={row} frameworkId={frameworkId} /> }]
+      : []),
+    {
+      id: 'version',
+      title: 'Version',
+      sortable: true,
+      cell: (row) => <span title={formatTime(row.version)}>{row.outdated ? <Badge tone="warn">old</Badge> : 'current'}</span>,
+    },
     { id: 'host', title: 'Agent', sortable: true, cell: (row) => <a href={href(['agents', row.agentId])}>{row.host}</a> },
     { id: 'address', title: 'Address', cell: (row) => <Addresses instance={row} /> },
     { id: 'stagedAt', title: 'Launched', sortable: true, cell: (row) => <Time iso={row.stagedAt} /> },
@@ -67,7 +79,14 @@ export function Instances({ service: { id, kind, frameworkId, lastExits } }: { s
   ];
   return (
     <>
-      <ServerTable title="Instances" path={servicePath('instances', id)} columns={columns} rowKey={(row) => row.id} defaultSort="stagedAt" empty="No instances are running." />
+      <ServerTable
+        title="Instances"
+        path={servicePath('instances', id)}
+        columns={columns}
+        rowKey={(row) => row.id}
+        defaultSort="stagedAt"
+        empty="No instances are running."
+      />
       <OutputPanel frameworkId={frameworkId} fallback={oldest && (oldest[0] ? firstTask(oldest[0]) : lastExits[0])} />
     </>
   );
@@ -83,7 +102,15 @@ export function Exits({ service: { frameworkId, lastExits } }: { service: Servic
   ];
   return (
     <>
-      <ClientTable title="Exits" prefix="exits." columns={columns} rows={lastExits} rowKey={(exit) => exit.taskId} defaultSort="-at" empty="No task has exited unexpectedly." />
+      <ClientTable
+        title="Exits"
+        prefix="exits."
+        columns={columns}
+        rows={lastExits}
+        rowKey={(exit) => exit.taskId}
+        defaultSort="-at"
+        empty="No task has exited unexpectedly."
+      />
       <OutputPanel frameworkId={frameworkId} fallback={lastExits[0]} />
     </>
   );

@@ -21,7 +21,12 @@ export function ServicePage({ id }: { id: string }) {
   const { data } = result;
   return (
     <>
-      <PageHeader title={id} parent={KINDS.service.list} status={data && <WorkloadStatus kind={data.kind} id={data.id} />} description={data && <Summary service={data} />}>
+      <PageHeader
+        title={id}
+        parent={KINDS.service.list}
+        status={data && <WorkloadStatus kind={data.kind} id={data.id} />}
+        description={data && <Summary service={data} />}
+      >
         {data && <ServiceControls service={data} />}
       </PageHeader>
       <Loaded result={result}>
@@ -41,8 +46,8 @@ function Summary({ service: { kind, current, outdated, instances, role, version 
   const ready = [current, outdated].reduce((sum, { running = 0, healthy = 0 }) => sum + running + healthy, 0);
   return (
     <>
-      {KINDS[kind].title} · {formatNumber(ready)} of {plural(instances, 'instance')} ready · <a href={href(['roles', role])}>role {role}</a> · changed{' '}
-      <Time iso={version} />
+      {KINDS[kind].title} · {formatNumber(ready)} of {plural(instances, 'instance')} ready · <a href={href(['roles', role])}>role {role}</a>{' '}
+      · changed <Time iso={version} />
     </>
   );
 }
@@ -50,7 +55,8 @@ function Summary({ service: { kind, current, outdated, instances, role, version 
 function Problems({ service }: { service: Service }) {
   const { id, waiting, nextTryAt, sentences, failingChecks, failedDeployment: failure, deployment } = service;
   const now = useNow();
-  const countDown = (sentence: string) => (nextTryAt ? sentence.replace(/^(The next attempt is) in [^,]+,/, `$1 ${relativeTime(nextTryAt, now)},`) : sentence);
+  const countDown = (sentence: string) =>
+    nextTryAt ? sentence.replace(/^(The next attempt is) in [^,]+,/, `$1 ${relativeTime(nextTryAt, now)},`) : sentence;
   return (
     <>
       {failure && <Reasons tone="bad" sentences={[`The deployment of version ${failure.version} failed: ${failure.message}`]} />}

@@ -19,7 +19,8 @@ export interface Chunk {
   fileSize: number;
 }
 
-export const taskPath = (frameworkId: string, taskId: string): string => `/moorage/v1/tasks/${encodeURIComponent(frameworkId)}/${encodeURIComponent(taskId)}`;
+export const taskPath = (frameworkId: string, taskId: string): string =>
+  `/moorage/v1/tasks/${encodeURIComponent(frameworkId)}/${encodeURIComponent(taskId)}`;
 
 export const sandboxPath = (route: 'file' | 'files', { frameworkId, taskId, agentId }: Place, path: string): string =>
   withQuery(`${taskPath(frameworkId, taskId)}/${route}`, { path, agent: agentId });
@@ -27,7 +28,9 @@ export const sandboxPath = (route: 'file' | 'files', { frameworkId, taskId, agen
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 export async function readChunk(place: Place, path: string, offset: number, length: number): Promise<Chunk> {
-  const response = await request(withQuery(sandboxPath('file', place, path), { offset, length }), { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+  const response = await request(withQuery(sandboxPath('file', place, path), { offset, length }), {
+    signal: AbortSignal.timeout(TIMEOUT_MILLIS),
+  });
   if (!response.ok) throw new ApiError(response.status, await response.json().catch(() => ({})));
   const header = (name: string) => Number(response.headers.get(name));
   return { offset: header('x-moor-offset'), fileSize: header('x-moor-size'), bytes: new Uint8Array(await response.arrayBuffer()) };
@@ -36,9 +39,10 @@ export async function readChunk(place: Place, path: string, offset: number, leng
 /** Saves a file up to its present size. A plain link would not carry the access token. */
 export async function download(place: Place, path: string): Promise<void> {
   const { offset: first, fileSize } = await readChunk(place, path, 0, 1);
-  if (fileSize - first > DOWNLOAD_BYTES_MAX) throw new Error('The console downloads files of up to 1 GiB. Use the command line for this one.');
+  if (fileSize - first > DOWNLOAD_BYTES_MAX)
+    throw new Error('The console downloads files of up to 1 GiB. Use the command line for this one.');
   const parts: Blob[] = [];
-  for (let next = first; next < fileSize; ) {
+  for (let next = first; next < fileSize;) {
     const { offset, bytes } = await readChunk(place, path, next, fileSize - next);
     if (bytes.length === 0 || offset !== next) throw new Error('The file was truncated during the download. Try again.');
     parts.push(new Blob([bytes]));

@@ -14,7 +14,10 @@ function killRoute(kind: string, workload: string, task: string): [path: string,
     case 'service':
       return [`${servicePath('apps', workload)}/tasks/${task}`, 'The service will start a replacement.'];
     case 'pod':
-      return [`${servicePath('pods', workload)}::instances/${task.replace(/(\.instance-[^.]{36})\..*/, '$1')}`, 'All containers of this instance will be killed and replaced.'];
+      return [
+        `${servicePath('pods', workload)}::instances/${task.replace(/(\.instance-[^.]{36})\..*/, '$1')}`,
+        'All containers of this instance will be killed and replaced.',
+      ];
     case 'cron':
       return [`${jobPath('task/kill', workload)}/${task}`, 'This run will not be retried.'];
     case 'batch':
@@ -31,6 +34,9 @@ export function KillButton({ kind = '', workload, taskId, small }: { kind?: stri
       label={small ? `Kill ${taskId}` : 'Kill'}
       class={small ? 'small danger' : 'danger'}
       question={{ title: `Kill ${shortTaskId(taskId)}?`, text: route[1], action: 'Kill task' }}
-      run={() => call('DELETE', route[0])}>Kill</ActionButton>
+      run={() => call('DELETE', route[0])}
+    >
+      Kill
+    </ActionButton>
   ) : null;
 }

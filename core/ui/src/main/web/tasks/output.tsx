@@ -15,7 +15,13 @@ export const taskHref = ({ frameworkId, taskId, agentId }: Partial<Place>): stri
 export function TaskLink({ children, ...place }: Partial<Place> & { children?: ComponentChildren }) {
   const target = taskHref(place);
   const text = children ?? shortTaskId(place.taskId ?? '');
-  return target ? <a href={target} title={place.taskId}>{text}</a> : <>{text}</>;
+  return target ? (
+    <a href={target} title={place.taskId}>
+      {text}
+    </a>
+  ) : (
+    <>{text}</>
+  );
 }
 
 export function OutputButton({ taskId, agentId }: Partial<Place>) {

@@ -1,6 +1,20 @@
 /** The page of a task. Its sandbox stays readable after the master has dropped its record. */
 import { useRef } from 'preact/hooks';
-import { Card, ClientTable, type Column, Empty, Facts, Loaded, Notice, PageHeader, StatusBadge, type Tab, Tabs, Time, lazy } from '../components';
+import {
+  Card,
+  ClientTable,
+  type Column,
+  Empty,
+  Facts,
+  Loaded,
+  Notice,
+  PageHeader,
+  StatusBadge,
+  type Tab,
+  Tabs,
+  Time,
+  lazy,
+} from '../components';
 import { useData } from '../data/use-data';
 import { code, describeResources, pairs } from '../editor/view';
 import { formatTime, humanize, shortTaskId } from '../format';
@@ -23,7 +37,12 @@ export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId:
   const tabs: Tab[] = [
     ...sandboxTabs({ frameworkId, taskId, agentId }),
     { id: 'events', title: 'Events', render: () => <Events events={task?.events ?? []} /> },
-    { id: 'usage', title: 'Usage', render: () => (active ? <TaskUsage frameworkId={frameworkId} taskId={taskId} /> : <Empty>Usage is measured only while a task runs.</Empty>) },
+    {
+      id: 'usage',
+      title: 'Usage',
+      render: () =>
+        active ? <TaskUsage frameworkId={frameworkId} taskId={taskId} /> : <Empty>Usage is measured only while a task runs.</Empty>,
+    },
     { id: 'terminal', title: 'Terminal', render: () => <TaskTerminal path={taskPath(frameworkId, taskId)} available={active} /> },
   ];
   return (
@@ -54,7 +73,14 @@ function Details({ task }: { task: TaskDetail }) {
           items={[
             ['ID', code(task.id)],
             ['Agent', <a href={href(['agents', task.agentId])}>{task.hostname}</a>],
-            ['Framework', [<a href={href(['frameworks', task.frameworkId])}>{task.framework}</a>, ', ', <a href={href(['roles', task.role])}>role {task.role}</a>]],
+            [
+              'Framework',
+              [
+                <a href={href(['frameworks', task.frameworkId])}>{task.framework}</a>,
+                ', ',
+                <a href={href(['roles', task.role])}>role {task.role}</a>,
+              ],
+            ],
             ['Executor', task.executorId],
             ['Started', task.startedAt && <Time iso={task.startedAt} />],
           ]}
@@ -77,10 +103,35 @@ function Details({ task }: { task: TaskDetail }) {
 
 function Events({ events }: { events: TaskEvent[] }) {
   const columns: Column<TaskEvent>[] = [
-    { id: 'at', title: 'Time', value: (event) => events.indexOf(event), cell: (event) => [formatTime(event.at), <small><Time iso={event.at} /></small>] },
-    { id: 'state', title: 'Status', value: (event) => event.state, cell: (event) => <StatusBadge status={event.healthy === false && event.state === 'TASK_RUNNING' ? 'unhealthy' : event.state} /> },
+    {
+      id: 'at',
+      title: 'Time',
+      value: (event) => events.indexOf(event),
+      cell: (event) => [
+        formatTime(event.at),
+        <small>
+          <Time iso={event.at} />
+        </small>,
+      ],
+    },
+    {
+      id: 'state',
+      title: 'Status',
+      value: (event) => event.state,
+      cell: (event) => <StatusBadge status={event.healthy === false && event.state === 'TASK_RUNNING' ? 'unhealthy' : event.state} />,
+    },
     { id: 'message', title: 'Event', value: (event) => event.message },
     { id: 'reason', title: 'Details', value: (event) => [event.exit, humanize(event.reason ?? '')].filter(Boolean).join(', ') },
   ];
-  return <ClientTable title="Events" prefix="events." columns={columns} rows={events} rowKey={(event) => events.indexOf(event)} defaultSort="-at" empty="No events are recorded." />;
+  return (
+    <ClientTable
+      title="Events"
+      prefix="events."
+      columns={columns}
+      rows={events}
+      rowKey={(event) => events.indexOf(event)}
+      defaultSort="-at"
+      empty="No events are recorded."
+    />
+  );
 }

@@ -62,24 +62,54 @@ function Directory({ place, path }: { place: Place; path: string }) {
       title: 'Name',
       value: (entry) => baseName(entry.path),
       cell: (entry) => (
-        <button type="button" class="link" onClick={() => (entry.directory ? openDirectory(entry.path) : setQuery({ file: entry.path, find: undefined }))}>
+        <button
+          type="button"
+          class="link"
+          onClick={() => (entry.directory ? openDirectory(entry.path) : setQuery({ file: entry.path, find: undefined }))}
+        >
           <Icon icon={entry.directory ? Folder : File} />
           {baseName(entry.path) + (entry.directory ? '/' : '')}
         </button>
       ),
     },
-    { id: 'size', title: 'Size', numeric: true, value: (entry) => (entry.directory ? 0 : entry.size), cell: (entry) => !entry.directory && formatBytes(entry.size) },
-    { id: 'modified', title: 'Modified', value: (entry) => entry.modifiedMillis, cell: (entry) => <Time iso={new Date(entry.modifiedMillis).toJSON()} /> },
+    {
+      id: 'size',
+      title: 'Size',
+      numeric: true,
+      value: (entry) => (entry.directory ? 0 : entry.size),
+      cell: (entry) => !entry.directory && formatBytes(entry.size),
+    },
+    {
+      id: 'modified',
+      title: 'Modified',
+      value: (entry) => entry.modifiedMillis,
+      cell: (entry) => <Time iso={new Date(entry.modifiedMillis).toJSON()} />,
+    },
     {
       id: 'actions',
       title: 'Actions',
       numeric: true,
-      cell: (entry) => !entry.directory && <ActionButton label={`Download ${baseName(entry.path)}`} class="small" run={() => download(place, entry.path)}>Download</ActionButton>,
+      cell: (entry) =>
+        !entry.directory && (
+          <ActionButton label={`Download ${baseName(entry.path)}`} class="small" run={() => download(place, entry.path)}>
+            Download
+          </ActionButton>
+        ),
     },
   ];
   return (
     <Loaded result={result}>
-      {({ files }) => <ClientTable title="Files" prefix="files." columns={columns} rows={files} rowKey={(entry) => entry.path} defaultSort="name" empty="This directory is empty." />}
+      {({ files }) => (
+        <ClientTable
+          title="Files"
+          prefix="files."
+          columns={columns}
+          rows={files}
+          rowKey={(entry) => entry.path}
+          defaultSort="name"
+          empty="This directory is empty."
+        />
+      )}
     </Loaded>
   );
 }

@@ -28,7 +28,11 @@ export function attach(terminal: Terminal, path: string, listener: Listener): ()
     for (let at = 0; at < bytes.length; at += PAYLOAD_BYTES_MAX) input.push(bytes.subarray(at, at + PAYLOAD_BYTES_MAX));
     flush();
   };
-  const sendSize = () => send(FRAME.resize, [terminal.rows, terminal.cols].flatMap((size) => [size >> 8, size & 0xff]));
+  const sendSize = () =>
+    send(
+      FRAME.resize,
+      [terminal.rows, terminal.cols].flatMap((size) => [size >> 8, size & 0xff]),
+    );
   const heartbeat = setInterval(() => send(FRAME.heartbeat), HEARTBEAT_MILLIS);
   const subscriptions = [
     terminal.onData((text) => enqueue(new TextEncoder().encode(text))),

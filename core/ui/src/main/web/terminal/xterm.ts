@@ -26,7 +26,13 @@ const documentOverride = new Proxy(document, {
 /** The terminal follows the size of its parent until it is disposed. */
 export function openTerminal(parent: HTMLElement): Terminal {
   const { backgroundColor: background, color: foreground } = getComputedStyle(parent.parentElement!);
-  const terminal = new Terminal({ documentOverride, fontFamily: cssToken('--mono'), fontSize: 13, scrollback: 5_000, theme: { background, foreground } });
+  const terminal = new Terminal({
+    documentOverride,
+    fontFamily: cssToken('--mono'),
+    fontSize: 13,
+    scrollback: 5_000,
+    theme: { background, foreground },
+  });
   const fit = new FitAddon();
   const observer = new ResizeObserver(() => fit.fit());
   terminal.loadAddon(fit);
