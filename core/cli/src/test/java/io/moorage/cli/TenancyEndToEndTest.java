@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Two tenants with a service, a cron job and a batch job each. Everything of a tenant has its role in its name. */
+/** Two tenants with a service, a cron job, a batch job and an engine each. Everything of a tenant has its role in its name. */
 @Tag("full")
 @Tag("scenarios")
 @Tag("root")
@@ -43,7 +43,7 @@ class TenancyEndToEndTest {
     /** Stores two root workloads in role pink, and then restarts with a policy that they violate. */
     @BeforeAll
     static void start() throws Exception {
-        up = new RealUp("marathon-like", "chronos-like", "batch", "../plugins/example-scheduler");
+        up = new RealUp("marathon-like", "chronos-like", "batch", "engines", "../plugins/example-scheduler");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate");
         TokenHolder.create(up, "cleanup --save");
@@ -79,7 +79,8 @@ class TenancyEndToEndTest {
                 app("shared/" + role, ",'constraints':[['hostname','LIKE','none']]"),
                 cron(role + "-cron", ""),
                 "PUT /v1/scheduler/job/" + role + "-cron",
-                batch(role + "-batch", ""))) {
+                batch(role + "-batch", ""),
+                engine(role + "-engine"))) {
             assertThat(tenant.send(request)).as(request).startsWith("20");
         }
         for (var kind : List.of("-app", "-cron", "-batch")) {
@@ -99,6 +100,12 @@ class TenancyEndToEndTest {
 
     private static String batch(String id, String more) {
         return "POST /moorage/v1/batch {'id':'%s','array':1,'command':'%s',%s%s}".formatted(id, COMMAND, SIZE, more);
+    }
+
+    /** Too large for the agent, so that it starts no task. */
+    private static String engine(String id) {
+        return "POST /moorage/v1/workloads/engine {'id':'%s','template':{'components':{'main':{'command':'%s','cpus':999}}}}"
+                .formatted(id, COMMAND);
     }
 
     private static Optional<JsonNode> task(TokenHolder user, String name) throws Exception {
@@ -134,12 +141,28 @@ class TenancyEndToEndTest {
         /v2/apps?embed=apps.tasks /v2/apps/* /v2/tasks /v2/queue /v2/groups /v2/groups/shared /v2/deployments
         /v1/scheduler/jobs /scheduler/jobs /v1/scheduler/jobs/search /v1/scheduler/jobs/summary
         /v1/scheduler/graph/dot /v1/scheduler/graph/csv /moorage/v1/batch /moorage/v1/workloads/service
-        /moorage/v1/workloads/cron /moorage/v1/workloads/batch /moorage/v1/state /state /frameworks /tasks /roles""";
+        /moorage/v1/workloads/cron /moorage/v1/workloads/batch /moorage/v1/state /state /frameworks /tasks /roles
+        /moorage/v1/workloads/engine /moorage/v1/workloads/engine?view=ids
+        /moorage/v1/workloads/service?view=rows&id=/pink-app&id=/blue-app /moorage/v1/lists/workloads
+        /moorage/v1/lists/tasks /moorage/v1/lists/frameworks /moorage/v1/lists/roles /moorage/v1/lists/problems
+        /moorage/v1/lists/changes?limit=500""";
         for (var path : paths.split("\\s", -1)) {
             assertThat(operator.send("GET " + path)).as(path).contains("pink", "blue");
             assertThat(pink.send("GET " + path)).as(path).contains("pink").doesNotContain("blue");
             assertThat(blue.send("GET " + path)).as(path).contains("blue").doesNotContain("pink");
         }
+    }
+
+    @Test
+    void shouldFindAndCountOnlyTheTenantsOwnWork() throws Exception {
+        for (var workload :
+                List.of("service&workload=/blue-app", "cron&workload=blue-cron", "batch&workload=blue-batch")) {
+            var path = "/moorage/v1/lists/tasks?kind=" + workload;
+            assertThat(blue.json(path).path("total").asInt()).as(path).isOne();
+            assertThat(pink.json(path).path("counts")).as(path).isEmpty();
+        }
+        assertThat(blue.json("/moorage/v1/summary").at("/workloads/engine").toString())
+                .isEqualTo("{\"unschedulable\":1}");
     }
 
     @Test
@@ -202,7 +225,17 @@ class TenancyEndToEndTest {
         requests.addAll(RouteCatalog.ofFramework("marathon-like", "/v2", "blue-app"));
         requests.addAll(RouteCatalog.ofFramework("chronos-like", "/v1/scheduler", "blue-cron"));
         requests.addAll(RouteCatalog.ofFramework("batch", "/moorage/v1/batch", "blue-batch"));
-        Map.of("service/", "blue-app", "cron/", "blue-cron", "batch/", "blue-batch")
+        Map.of(
+                        "service/",
+                        "blue-app",
+                        "cron/",
+                        "blue-cron",
+                        "batch/",
+                        "blue-batch",
+                        "engine/",
+                        "blue-engine",
+                        "engines/",
+                        "blue-engine")
                 .forEach((kind, id) -> Stream.of("/moorage/v1/workloads/", "/moorage/v1/explain/work/")
                         .flatMap(root -> Stream.of(root + kind, root + kind + id))
                         .flatMap(RouteCatalog::everyMethod)
@@ -214,6 +247,7 @@ class TenancyEndToEndTest {
         return List.of(
                 blue.json("/v2/apps"),
                 blue.json("/v1/scheduler/jobs"),
+                blue.json("/moorage/v1/workloads/engine/blue-engine").path("components"),
                 task(blue, "blue-app"),
                 task(blue, "blue-cron"),
                 task(blue, "blue-batch"));
@@ -280,6 +314,11 @@ class TenancyEndToEndTest {
         422 POST ~batch {'id':'x','array':1,'command':'true','after':['blue-batch']}
         404 GET ~workloads/service/blue-app
         404 DELETE ~workloads/cron/blue-cron
+        404 GET ~workloads/engine/blue-engine
+        404 PATCH ~workloads/engine/blue-engine {'count':0}
+        404 DELETE ~workloads/engine/blue-engine?purge=true
+        409 POST ~workloads/engine {'id':'blue-engine','template':'ray'}
+        404 GET SANDBOX
         409 POST ~workloads/service {'id':'blue-app','cmd':'true'}
         403 POST ~workloads/service {'id':'x','cmd':'true','user':'root'}
         404 GET ~explain/work/service/blue-app

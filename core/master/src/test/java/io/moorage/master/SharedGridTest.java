@@ -154,6 +154,8 @@ class SharedGridTest {
 
             assertThat(get(client, standby + STATE, owner).statusCode()).isEqualTo(200);
             assertThat(get(client, standby + STATE, "invalid").statusCode()).isEqualTo(401);
+            assertThat(get(client, standby + "/moorage/v1/lists/changes", owner).body())
+                    .contains("A leader was elected");
             for (var path : List.of(GridTunnels.PATH, StandbyReads.PATH)) {
                 assertThat(get(client, standby + path, owner).body()).contains("Only masters");
             }
