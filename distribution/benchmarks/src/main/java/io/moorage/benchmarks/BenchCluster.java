@@ -131,6 +131,16 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
+    /** Reports the memory and CPU time of its processes. */
+    void reportUsage(RuntimeChoice runtime, Report report) throws IOException {
+        report.single("rssUpMib", "memory of moor up", up().residentMib(), "MiB");
+        report.put("cpuUpSeconds", up().cpuSeconds());
+        if (runtime != RuntimeChoice.docker) {
+            report.single("rssKeeperMib", "memory of the keeper", keeper().residentMib(), "MiB");
+            report.put("cpuKeeperSeconds", keeper().cpuSeconds());
+        }
+    }
+
     @Override
     public void close() throws IOException {
         moor(surroundings.environment(), "down", "--purge", "--data", data().toString());

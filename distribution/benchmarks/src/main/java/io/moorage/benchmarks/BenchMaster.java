@@ -107,6 +107,10 @@ final class BenchMaster implements AutoCloseable {
         }
     }
 
+    Path folder() {
+        return folder;
+    }
+
     MasterClient client() {
         return client;
     }

@@ -137,7 +137,7 @@ final class ServicesBenchmark implements LinkedAgent.Watcher {
                 .orFail("Cannot create the apps.", "Use fewer apps.");
     }
 
-    private static ObjectNode app(String id, int instances) {
+    static ObjectNode app(String id, int instances) {
         var app = Json.object()
                 .put("id", id)
                 .put("cmd", "serve")

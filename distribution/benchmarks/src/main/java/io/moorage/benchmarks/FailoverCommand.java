@@ -1,0 +1,34 @@
+package io.moorage.benchmarks;
+
+import java.io.IOException;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@code moor bench failover}. */
+@Command(
+        name = "failover",
+        description = "Measure the first write and the first launch after the leader is killed, stopped or paused.")
+final class FailoverCommand extends BenchCommand.WithData {
+    @Option(names = "--count", paramLabel = "N", defaultValue = "5", description = "failovers per fault (default: 5)")
+    private int count;
+
+    @Option(
+            names = "--busy-seconds",
+            paramLabel = "N",
+            defaultValue = "60",
+            description = "time to count elections with all CPUs overloaded (default: 60)")
+    private int busySeconds;
+
+    @Override
+    void measure(Report report) throws IOException, InterruptedException {
+        if (count < 1 || busySeconds < 0) {
+            throw invalid("--count must be at least 1 and --busy-seconds at least 0.");
+        }
+        report.put("count", count);
+        report.put("busySeconds", busySeconds);
+        try (var cluster = BenchCluster.in(data, surroundings())) {
+            new FailoverBenchmark(cluster.startThreeMasters(), report).measure(count, Duration.ofSeconds(busySeconds));
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.moorage.benchmarks;
+
+import io.moorage.cli.host.RuntimeChoice;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@code moor bench launch}. */
+@Command(name = "launch", description = "Measure how long it takes to launch a task and to replace a killed task.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
+final class LaunchCommand extends BenchCommand.WithData {
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            defaultValue = "200",
+            description = "number of launches (default: 200)")
+    private int count;
+
+    @Option(
+            names = "--runtime",
+            paramLabel = "RUNTIME",
+            defaultValue = "process",
+            description = "process, docker (alternates with 'docker run' for comparison), or auto (both)")
+    private RuntimeChoice runtime;
+
+    @Override
+    void measure(Report report) throws IOException, InterruptedException {
+        report.put("count", count);
+        try (var cluster = BenchCluster.in(data, surroundings())) {
+            new StartBenchmark(cluster, report).measure(runtime);
+            try (var events = new TaskEvents(cluster.master());
+                    var lines = new FirstLines(cluster.folder())) {
+                if (runtime != RuntimeChoice.docker) {
+                    new LaunchBenchmark(cluster, events, lines, report).measure(count);
+                }
+                if (runtime != RuntimeChoice.process) {
+                    new DockerBenchmark(cluster, events, report).measure(count);
+                }
+            }
+            cluster.reportUsage(runtime, report);
+        }
+    }
+}
