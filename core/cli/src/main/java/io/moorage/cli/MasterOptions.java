@@ -14,6 +14,7 @@ import io.moorage.master.http.HttpConfig;
 import io.moorage.master.http.HttpConfig.Shown;
 import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.plugins.ChosenAllocator;
+import io.moorage.master.usage.report.Prices;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +131,12 @@ final class MasterOptions {
                     + "DATA/plugins (default: ${DEFAULT-VALUE})")
     private String allocator = "drf";
 
+    @Option(
+            names = "--prices",
+            paramLabel = "PRICES",
+            description = "hourly prices for usage reports, such as cpus=0.04,mem=0.005,currency=USD (default: none)")
+    private Optional<String> prices = Optional.empty();
+
     @Mixin
     private IdentityOptions identity = new IdentityOptions();
 
@@ -176,13 +183,14 @@ final class MasterOptions {
                     Math.clamp(decisionsKept, 0, 1_000),
                     preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
                     Optional.of(allocator).filter(name -> !name.equals("drf")).map(ChosenAllocator::parse),
+                    prices.map(Prices::parse),
                     asking,
                     List.of(),
                     false);
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
-                    "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max or "
-                            + "--min-allocatable-resources.",
+                    "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max, "
+                            + "--prices or --min-allocatable-resources.",
                     String.valueOf(malformed.getMessage()),
                     "Fix the error above and retry.");
         }

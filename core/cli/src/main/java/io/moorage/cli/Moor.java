@@ -134,6 +134,8 @@ public final class Moor {
         var verbs = new LinkedHashMap<String, Function<Surroundings, Object>>();
         verbs.put("run", RunVerb::new);
         verbs.put("ps", PsVerb::new);
+        verbs.put("top", TopVerb::new);
+        verbs.put("usage", UsageVerb::new);
         verbs.put("describe", DescribeVerb::new);
         verbs.put("logs", LogsVerb::new);
         verbs.put("exec", ExecVerb::new);

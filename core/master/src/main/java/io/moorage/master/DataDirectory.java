@@ -29,6 +29,7 @@ import java.util.Optional;
  *   DATA/secret            signs tokens and encrypts secrets, unless a cluster has a secret of its own
  *   DATA/plugins/          the operator's zips
  *   DATA/plugins-unpacked/ ours: their content, by hash
+ *   DATA/usage/            the usage history
  * </pre>
  */
 final class DataDirectory implements AutoCloseable {
@@ -95,6 +96,10 @@ final class DataDirectory implements AutoCloseable {
 
     Path plugins() {
         return dir.resolve("plugins");
+    }
+
+    Path usage() {
+        return dir.resolve("usage");
     }
 
     Path pluginLogs() {

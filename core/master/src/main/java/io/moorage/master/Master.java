@@ -34,6 +34,7 @@ import io.moorage.master.http.PendingTickets;
 import io.moorage.master.http.Readiness;
 import io.moorage.master.http.SecretRoutes;
 import io.moorage.master.http.Standby;
+import io.moorage.master.http.UsageReportRoutes;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.TokenIssuer;
@@ -65,6 +66,8 @@ import io.moorage.master.replication.PluginReplication;
 import io.moorage.master.secrets.ExternalStores;
 import io.moorage.master.secrets.KeyExchange;
 import io.moorage.master.secrets.Secrets;
+import io.moorage.master.usage.history.UsageHistory;
+import io.moorage.master.usage.report.UsageReports;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.registry.RegistryTls;
@@ -127,6 +130,8 @@ public final class Master implements AutoCloseable {
     private final Readiness readiness;
     private final Membership membership;
     private final Peers peers;
+    private final UsageHistory usage;
+    private final UsageReports usageReports;
     private final ExternalStores secretStores = new ExternalStores();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
@@ -284,6 +289,9 @@ public final class Master implements AutoCloseable {
         plugins.amongMastersWith(membership::commonCapabilities);
         plugins.reachedBy(hosts);
         plugins.readUsageFrom(agents.usage());
+        usage = new UsageHistory(data.usage(), clock);
+        usageReports = new UsageReports(usage.store());
+        agents.usage().observe(usage.recorder()::reported);
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
         chronicle = new Chronicle(operators::tell);
@@ -376,6 +384,8 @@ public final class Master implements AutoCloseable {
         new SecretRoutes(secrets, loop, authority, tickets).mount(router);
         new MetricsRoutes(parts, chronicle, config.dataDir()).mount(router);
         new BackupRoutes(parts, data.plugins()).mount(router);
+        usage.start(vertx, peers, router);
+        new UsageReportRoutes(vertx, parts, usage.store(), usageReports).mount(router);
         new DiscoveryRoute(visible, peers, config.http().hostname()).mount(router);
         new ListRoutes(vertx, parts, chronicle).mount(router);
         new LeaderRoute(peers, parts.entrance()).mount(router);
@@ -434,6 +444,10 @@ public final class Master implements AutoCloseable {
         return config.group()
                 .map(MasterGroup::own)
                 .orElseGet(() -> new MasterAddress(config.http().localHost(), port));
+    }
+
+    public UsageReports usageReports() {
+        return usageReports;
     }
 
     /** The masters of this cluster. */
@@ -526,7 +540,9 @@ public final class Master implements AutoCloseable {
             return false;
         }
         loop.close();
+        usage.recorder().ended();
         membership.handOver();
+        usage.close();
         plugins.close();
         allocator.ifPresent(AllocatorHost::close);
         secretStores.close();
@@ -614,6 +630,7 @@ public final class Master implements AutoCloseable {
         public void released(Epoch epoch, Released released) {
             replication.released(epoch, released);
             plugins.released(loop.published());
+            usage.recorder().released(released.turn());
             checkReady();
         }
 
@@ -625,6 +642,7 @@ public final class Master implements AutoCloseable {
             operators.ended();
             responses.ended();
             tickets.ended();
+            usage.recorder().ended();
         }
 
         @Override

@@ -50,6 +50,7 @@ class EveryRouteTest {
             "/moorage/v1/peer/grid",
             "/moorage/v1/peer/keys",
             "/moorage/v1/peer/position",
+            "/moorage/v1/peer/usage",
             "/moorage/v1/peer/x",
             // Its ticket comes from an authorized request.
             ExecFrame.PATH,

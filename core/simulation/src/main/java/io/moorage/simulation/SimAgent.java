@@ -367,6 +367,11 @@ public final class SimAgent implements SimLink.End {
         }
     }
 
+    /** Sends a message that does not come from the engine, if a link is open. */
+    void sendDirectly(ToMaster message) {
+        links.values().forEach(link -> link.sendToMaster(message));
+    }
+
     private void wake() {
         var next = engine.flatMap(AgentEngine::nextDeadline);
         if (next.isEmpty() || wakeAt.filter(at -> !at.isAfter(next.get())).isPresent()) {

@@ -130,7 +130,8 @@ final class SimAgentLinks implements SimLink.End {
                 fromAgent(agentId, id -> new Command.AgentShutDownFramework(id, link.id(), done.frameworkId()));
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
             case ToMaster.Pong pong -> {}
-            case ToMaster.UsageReport report -> {}
+            case ToMaster.UsageReport report ->
+                world.reach(agentId == null ? "usage report ignored" : "usage report accepted");
             case ToMaster.FileContent content -> {}
 
             case ToMaster.ReadInput request -> {}

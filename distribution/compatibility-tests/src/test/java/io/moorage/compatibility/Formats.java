@@ -13,6 +13,7 @@ import io.moorage.link.Frame;
 import io.moorage.master.history.HistoryPage;
 import io.moorage.master.http.EventFormat;
 import io.moorage.master.loop.CborChangeCodec;
+import io.moorage.master.usage.history.BlockSection;
 import io.moorage.service.engine.ServiceFormats;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ final class Formats {
         List<Format<?>> single = List.of(
                 Format.cbor("journal", JournalRecord.class),
                 EventFormat.get(),
+                Format.versioned("usage-history", BlockSection.class, BlockSection.CODEC),
                 Format.versioned("grid-history", HistoryPage.class, HistoryPage.CODEC));
         return Stream.of(
                         gated(),

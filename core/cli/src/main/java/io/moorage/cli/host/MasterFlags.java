@@ -7,6 +7,7 @@ import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.ChosenAllocator;
+import io.moorage.master.usage.report.Prices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public record MasterFlags(
         int decisionsKept,
         Optional<Duration> preemptAfter,
         Optional<ChosenAllocator> allocator,
+        Optional<Prices> prices,
         IdentityConfig identity,
         List<MasterAddress> masters,
         boolean joining) {
@@ -80,6 +82,7 @@ public record MasterFlags(
                 decisionsKept,
                 preemptAfter,
                 allocator,
+                prices,
                 identity,
                 otherMasters,
                 joins);

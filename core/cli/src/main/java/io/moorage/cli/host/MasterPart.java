@@ -42,6 +42,7 @@ final class MasterPart {
                             ? config
                             : flags.joining() ? config.joining(flags.masters()) : config.among(flags.masters()),
                     log);
+            flags.prices().ifPresent(master.usageReports()::setPrices);
             if (flags.identity().secret().isPresent()) {
                 new Authorities(surroundings)
                         .remember(Certificates.parse(Files.readString(data.resolve("authority.pem"))));

@@ -308,7 +308,7 @@ final class AgentSession {
                         .onSuccess(this::send));
             case ToMaster.UsageReport report ->
                 agentId.flatMap(links.loop().published().state()::agent)
-                        .ifPresent(agent -> links.usage().record(agent.tasks().keySet(), report));
+                        .ifPresent(agent -> links.usage().received(agent, report));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);

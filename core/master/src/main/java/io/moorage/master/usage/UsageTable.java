@@ -1,7 +1,9 @@
 package io.moorage.master.usage;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskUsage;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /** The latest measured usage of each task. It bypasses the main loop and is not replicated. Thread-safe. */
 public final class UsageTable {
@@ -18,16 +21,33 @@ public final class UsageTable {
 
     private final Map<TaskKey, Sample> samples = new ConcurrentHashMap<>();
     private final InstantSource clock;
+    private volatile BiConsumer<AgentId, ToMaster.UsageReport> observer = (agent, report) -> {};
 
     /** A measurement, which covers the interval that ends at the given time. */
     public record Sample(TaskUsage usage, Instant at, Duration interval) {
         private boolean fresh(Instant now) {
-            return now.isBefore(at.plus(GRACE).plus(interval.compareTo(INTERVAL_MAX) < 0 ? interval : INTERVAL_MAX));
+            return now.isBefore(at.plus(lifetime(interval)));
         }
     }
 
     public UsageTable(InstantSource clock) {
         this.clock = clock;
+    }
+
+    /** Returns how long a measurement stays valid. */
+    static Duration lifetime(Duration interval) {
+        return GRACE.plus(interval.compareTo(INTERVAL_MAX) < 0 ? interval : INTERVAL_MAX);
+    }
+
+    /** Sets the one observer of reports, which must not block. */
+    public void observe(BiConsumer<AgentId, ToMaster.UsageReport> reports) {
+        observer = reports;
+    }
+
+    /** Records a report and passes it to the observer. */
+    public void received(LiveAgent agent, ToMaster.UsageReport report) {
+        record(agent.tasks().keySet(), report);
+        observer.accept(agent.id(), report);
     }
 
     /** Records an agent's report, ignoring tasks that are not on that agent. */

@@ -114,6 +114,17 @@ paths:
                   address: {type: string}
                   masters: {type: array, items: {type: string}}
                   capabilities: {type: array, items: {type: string}}
+  /peer/usage:
+    get:
+      operationId: getPeerUsage
+      summary: List the files of the usage history, or download one
+      security: []
+      parameters:
+        - {name: block, in: query, description: A file name., schema: {type: string}}
+      responses:
+        '200':
+          description: One name per line, or the file.
+          content: {text/plain: {}, application/zip: {}}
   /peer/position:
     get:
       operationId: getPeerPosition

@@ -25,6 +25,7 @@ x-areas:
   - workloads
   - batch
   - lists
+  - usage
   - internal
 paths: {}
 components:

@@ -1,0 +1,126 @@
+package io.moorage.cli.usage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.service.Task;
+import io.moorage.cli.text.Table;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Lays out usage responses as tables. A value that was not measured appears as a dash. */
+public final class UsageTables {
+    private final List<String> titles = new ArrayList<>();
+    private final List<Function<JsonNode, String>> cells = new ArrayList<>();
+
+    private UsageTables() {}
+
+    /** Returns the rows of {@code /usage/top}, grouped by task, workload, agent or role. */
+    public static Table current(String by, List<JsonNode> rows) {
+        var table = new UsageTables();
+        switch (by) {
+            case "task" ->
+                table.column("TASK", row -> Task.name(row.path("taskId").asText()))
+                        .text("ROLE", "/role")
+                        .text("HOST", "/hostname");
+            case "agent" ->
+                table.text("AGENT", "/agentId").text("HOST", "/hostname").text("TASKS", "/tasks");
+            default -> table.names(by.equals("role")).text("TASKS", "/tasks");
+        }
+        table.number("CPUS USED", "/used/cpus", 2)
+                .number("ALLOCATED", "/allocated/cpus", 2)
+                .unlessZero(rows, "TOTAL", "/capacity/cpus", 2);
+        table.number("MIB USED", "/used/mem", 0)
+                .number("ALLOCATED", "/allocated/mem", 0)
+                .unlessZero(rows, "TOTAL", "/capacity/mem", 0);
+        return table.unlessZero(rows, "GPUS", "/allocated/gpus", 0).fill(rows);
+    }
+
+    /** Returns the rows of {@code /usage/report} and their totals. */
+    public static Table hours(JsonNode report, boolean byRole) {
+        var rows = new ArrayList<>(Json.elements(report.path("items")));
+        rows.add(report.path("totals").<ObjectNode>deepCopy().put(byRole ? "role" : "workload", "TOTAL"));
+        var table = new UsageTables()
+                .names(byRole)
+                .number("CPU-H", "/allocated/cpus", 3)
+                .number("USED", "/used/cpus", 3)
+                .number("MEM GIB-H", "/allocated/mem", 3)
+                .number("USED", "/used/mem", 3)
+                .column("MEASURED %", row -> decimal(100 * row.path("coverage").asDouble(), 0))
+                .unlessZero(rows, "DISK GIB-H", "/allocated/disk", 3)
+                .unlessZero(rows, "GPU-H", "/allocated/gpus", 3);
+        return table.money(report, "COST", "/cost")
+                .money(report, "IDLE", "/idleCost")
+                .fill(rows);
+    }
+
+    /** Returns the rows of {@code /usage/oversized}. */
+    public static Table oversized(JsonNode report) {
+        return new UsageTables()
+                .names(false)
+                .number("CPUS", "/requested/cpus", 2)
+                .number("PEAK", "/peak/cpus", 2)
+                .number("SUGGESTED", "/suggested/cpus", 2)
+                .number("MIB", "/requested/mem", 0)
+                .number("PEAK", "/peak/mem", 0)
+                .number("SUGGESTED", "/suggested/mem", 0)
+                .number("SAVES CPU-H", "/saved/cpus", 3)
+                .number("GIB-H", "/saved/mem", 3)
+                .money(report, "COST", "/savedCost")
+                .fill(Json.elements(report.path("items")));
+    }
+
+    private UsageTables names(boolean roleOnly) {
+        if (!roleOnly) {
+            column(
+                            "WORKLOAD",
+                            row -> (row.path("workload").asText() + " "
+                                            + row.path("part").asText())
+                                    .strip())
+                    .text("KIND", "/kind");
+        }
+        return text("ROLE", "/role");
+    }
+
+    private UsageTables money(JsonNode report, String title, String pointer) {
+        return report.has("prices")
+                ? number((title + " " + report.at("/prices/currency").asText()).strip(), pointer, 2)
+                : this;
+    }
+
+    private UsageTables unlessZero(List<JsonNode> rows, String title, String pointer, int decimals) {
+        return rows.stream().anyMatch(row -> row.at(pointer).asDouble() > 0) ? number(title, pointer, decimals) : this;
+    }
+
+    private UsageTables number(String title, String pointer, int decimals) {
+        return column(
+                title,
+                row -> row.at(pointer).isNumber() ? decimal(row.at(pointer).asDouble(), decimals) : "");
+    }
+
+    private UsageTables text(String title, String pointer) {
+        return column(title, row -> row.at(pointer).asText());
+    }
+
+    private UsageTables column(String title, Function<JsonNode, String> cell) {
+        titles.add(title);
+        cells.add(cell);
+        return this;
+    }
+
+    private Table fill(List<JsonNode> rows) {
+        var table = new Table(titles.toArray(String[]::new));
+        rows.forEach(
+                row -> table.row(cells.stream().map(cell -> cell.apply(row)).toArray(String[]::new)));
+        return table;
+    }
+
+    private static String decimal(double value, int decimals) {
+        return BigDecimal.valueOf(value)
+                .setScale(decimals, RoundingMode.HALF_UP)
+                .toPlainString();
+    }
+}

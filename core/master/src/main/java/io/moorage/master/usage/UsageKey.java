@@ -1,0 +1,55 @@
+package io.moorage.master.usage;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.PluginId;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.link.RunningExecutor;
+import io.moorage.link.WorkloadName;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The account that a task is charged to.
+ *
+ * @param kind the ID of the scheduler plugin, or {@code mesos} for an external framework
+ * @param part separates the tasks of a workload that differ in size; see {@link WorkloadName}
+ */
+public record UsageKey(UsageOwner owner, String kind, String workload, String part) {
+    static final String OTHERS = "(other)";
+
+    public static UsageKey of(ClusterState state, FrameworkId framework, Role role, TaskInfo task) {
+        return named(state, framework, role, kind -> WorkloadName.of(kind, task));
+    }
+
+    /** Returns the account of an executor's own resources. */
+    public static UsageKey of(ClusterState state, RunningExecutor executor) {
+        return named(state, executor.frameworkId(), executor.role(), kind -> WorkloadName.of(kind, executor.info()));
+    }
+
+    private static UsageKey named(
+            ClusterState state, FrameworkId id, Role role, Function<String, WorkloadName> nameInKind) {
+        var framework = state.decided().frameworks().get(id);
+        if (framework == null) {
+            return others(new UsageOwner(role.value(), "", List.of()));
+        }
+        var kind = framework.plugin().map(PluginId::value).orElse(WorkloadName.EXTERNAL);
+        var name = nameInKind.apply(kind);
+        var workload = framework.plugin().isPresent()
+                ? name.id()
+                : WorkloadName.shortened(framework.info().name()) + "/" + name.id();
+        return new UsageKey(UsageOwner.of(framework, role), kind, workload, name.part());
+    }
+
+    /** Returns the account for the sum of an owner's workloads that are not listed by name. */
+    public static UsageKey others(UsageOwner owner) {
+        return new UsageKey(owner, "", OTHERS, "");
+    }
+
+    /** Returns the workflow of a step named {@code WORKFLOW--STEP}, and any other name unchanged. */
+    public static String workflowOf(String workload) {
+        int end = workload.indexOf("--");
+        return end < 0 ? workload : workload.substring(0, end);
+    }
+}

@@ -1,0 +1,105 @@
+package io.moorage.master.usage.history;
+
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.MasterClientOptions;
+import io.moorage.master.peers.Peers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves blocks to the other masters and downloads those that this master lacks. */
+final class BlockExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
+    private static final String PATH = Peers.PATH + "/usage";
+    private static final int SILENCE_MILLIS = 2_000;
+    private static final int TRANSFER_SECONDS_MAX = 30;
+
+    private final Context context;
+    private final Peers peers;
+    private final UsageStore store;
+    private final HttpClient client;
+
+    BlockExchange(Vertx vertx, Peers peers, UsageStore store) {
+        this.context = vertx.getOrCreateContext();
+        this.peers = peers;
+        this.store = store;
+        client = MasterClientOptions.client(
+                vertx, peers.clientOptions().setIdleTimeout(TRANSFER_SECONDS_MAX), new PoolOptions());
+    }
+
+    void mount(Router router) {
+        router.get(PATH).handler(this::serve);
+    }
+
+    private void serve(RoutingContext request) {
+        // Without a cluster secret this route is open, so a single master offers nothing.
+        var offered = peers.others().isEmpty() ? List.<Block>of() : store.blocks();
+        var name = request.request().getParam("block");
+        if (name == null) {
+            request.response()
+                    .putHeader("content-type", "text/plain")
+                    .end(offered.stream().map(Block::fileName).collect(Collectors.joining("\n")));
+            return;
+        }
+        Block.parse(name)
+                .filter(offered::contains)
+                .map(block -> request.response().sendFile(store.file(block).toString()))
+                .orElseGet(() -> Future.failedFuture("Block not found."))
+                .onFailure(error -> {
+                    if (!request.response().headWritten()) {
+                        request.response().setStatusCode(404).end();
+                    }
+                });
+    }
+
+    /** Downloads from every reachable master, coarse blocks first. */
+    void download(long now) throws IOException, InterruptedException {
+        for (var master : peers.others()) {
+            try {
+                var offered = get(master, PATH)
+                        .toString()
+                        .lines()
+                        .flatMap(name -> Block.parse(name).stream())
+                        .filter(block -> block.resolution().keeps(block.from(), now))
+                        .sorted(Comparator.comparing(Block::resolution).reversed())
+                        .toList();
+                for (var block : offered) {
+                    if (store.lacks(block)) {
+                        store.write(
+                                block,
+                                get(master, PATH + "?block=" + block.fileName()).getBytes());
+                    }
+                }
+            } catch (ExecutionException | TimeoutException e) {
+                LOG.debug("Cannot copy usage history from master {}: {}", master, e.toString());
+            }
+        }
+    }
+
+    private Buffer get(MasterAddress master, String path)
+            throws ExecutionException, TimeoutException, InterruptedException {
+        var body = Promise.<Buffer>promise();
+        context.runOnContext(ignored -> client.request(master.request(path).setTimeout(SILENCE_MILLIS))
+                .compose(request ->
+                        request.send().expecting(HttpResponseExpectation.SC_OK).compose(HttpClientResponse::body))
+                .onComplete(body));
+        return body.future().toCompletionStage().toCompletableFuture().get(TRANSFER_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,99 @@
+package io.moorage.master.usage.history;
+
+import io.moorage.master.peers.Peers;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A master's usage history, with the threads that write and copy it. Their failures never stop the master. */
+public final class UsageHistory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(UsageHistory.class);
+    private static final long WRITE_OFFSET_MILLIS = 10;
+    private static final long COPY_OFFSET_MILLIS = 1_000;
+    private static final long CLOSE_MILLIS = 5_000;
+
+    private final InstantSource clock;
+    private final UsageStore store;
+    private final UsageRecorder recorder;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    public UsageHistory(Path directory, InstantSource clock) {
+        this.clock = clock;
+        store = new UsageStore(directory);
+        recorder = new UsageRecorder(clock);
+    }
+
+    public UsageStore store() {
+        return store;
+    }
+
+    public UsageRecorder recorder() {
+        return recorder;
+    }
+
+    /** Starts the threads and mounts the route for other masters, which must follow the guard of such routes. */
+    public void start(Vertx vertx, Peers peers, Router router) throws IOException {
+        store.open();
+        var exchange = new BlockExchange(vertx, peers, store);
+        exchange.mount(router);
+        repeat("write", WRITE_OFFSET_MILLIS, () -> {
+            flush();
+            store.compact(clock.millis());
+        });
+        repeat("copy", COPY_OFFSET_MILLIS, () -> exchange.download(clock.millis()));
+    }
+
+    @Override
+    public void close() {
+        recorder.ended();
+        threads.forEach(Thread::interrupt);
+        try {
+            for (var thread : threads) {
+                thread.join(CLOSE_MILLIS);
+            }
+            flush();
+        } catch (IOException e) {
+            LOG.warn("Cannot write the last seconds of the usage history.", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void flush() throws IOException {
+        for (var recorded : recorder.drain()) {
+            store.write(recorded.block(), recorded.sums());
+        }
+    }
+
+    /** Runs the step shortly after the end of each interval, and logs the first of consecutive failures. */
+    private void repeat(String action, long offsetMillis, Step step) {
+        threads.add(Thread.ofPlatform().daemon().name("usage-" + action).start(() -> {
+            boolean failing = false;
+            while (true) {
+                try {
+                    long shifted = clock.millis() - offsetMillis;
+                    Thread.sleep(Resolution.TEN_SECONDS.end(shifted) - shifted);
+                    step.run();
+                    failing = false;
+                } catch (IOException | RuntimeException e) {
+                    if (!failing) {
+                        LOG.warn("Cannot {} the usage history. Check the master's disk.", action, e);
+                    }
+                    failing = true;
+                } catch (InterruptedException closed) {
+                    return;
+                }
+            }
+        }));
+    }
+}

@@ -1,0 +1,38 @@
+package io.moorage.master.usage.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The query parameters of a request. Reading one consumes it; an invalid one throws IllegalArgumentException. */
+public final class UsageParameters {
+    private final Map<String, List<String>> unread;
+
+    public UsageParameters(Map<String, List<String>> parameters) {
+        unread = new TreeMap<>(parameters);
+    }
+
+    /** Returns one of the allowed values, of which the first is the default. */
+    public String choice(String name, String... allowed) {
+        var value = take(name).orElse(allowed[0]);
+        if (!List.of(allowed).contains(value)) {
+            throw new IllegalArgumentException(
+                    "'%s' must be one of %s; got '%.100s'.".formatted(name, String.join(", ", allowed), value));
+        }
+        return value;
+    }
+
+    Optional<String> take(String name) {
+        var values = Objects.requireNonNullElse(unread.remove(name), List.<String>of());
+        if (values.size() > 1) {
+            throw new IllegalArgumentException("'%s' must be given only once.".formatted(name));
+        }
+        return values.stream().filter(value -> !value.isEmpty()).findFirst();
+    }
+
+    Map<String, List<String>> unread() {
+        return unread;
+    }
+}
