@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Packs the release archive: the launcher, what it runs, what plugins are built against, a Java runtime, the examples. The same commit, JDK and tar give the
 # same bytes.
-# Usage: build-archive.sh [FOLDER]      FOLDER has moor.jar, lib, plugins and maven; distribution/launcher/target unless said
+# Usage: build-archive.sh [FOLDER [OUTPUT_DIRECTORY]]      FOLDER has moor.jar, lib, plugins and maven; distribution/launcher/target unless said
 set -euo pipefail
 export LC_ALL=C
 
@@ -13,7 +13,7 @@ fail() {
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$here/../.." && pwd -P)
 built=${1:-$root/distribution/launcher/target}
-target=$here/target
+target=${2:-$here/target}
 
 [ "$(uname -s)" = Linux ] || fail "Cannot build the archive on $(uname -s): its Java runtime must be linked on Linux."
 [ -d "$built/plugins" ] || fail "'$built' holds no build. Run ./moor dist, which builds first."
@@ -30,13 +30,13 @@ archive=$target/$name-linux-$cpu.tar.gz
 date=@${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || true)}
 [ "$date" != @ ] || date=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$root/pom.xml")
 
-"$here/link-runtime.sh" "$target/runtime"
+"$here/link-runtime.sh" "$here/target/runtime"
 rm -rf "$target/content"
 mkdir -p "$target/content/$name/clients"
 cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
   "$target/content/$name/clients"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/examples" "$root/docs" \
-  "$built/moor.jar" "$built/lib" "$built/plugins" "$built/maven" "$target/runtime" "$target/content/$name"
+  "$built/moor.jar" "$built/lib" "$built/plugins" "$built/maven" "$here/target/runtime" "$target/content/$name"
 # Maven's own notes in there tell the time of the build.
 find "$target/content/$name/maven" -type f ! -name '*.jar' ! -name '*.pom' -delete
 # Whoever unpacks it may read it, whatever the umask was here.

@@ -10,13 +10,27 @@
   </parent>
   <artifactId>moorage-vm-tests</artifactId>
   <name>Moorage :: VM tests</name>
-  <description>Agents under systemd and cgroup v2, in a virtual machine.</description>
+  <description>Cgroup v2 and the Debian package under systemd, in a virtual machine.</description>
 
   <dependencies>
     <!-- Not on the class path: this only builds what the tests start. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-launcher</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Builds the client jars, which the package includes. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-spark</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

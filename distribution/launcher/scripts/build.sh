@@ -162,3 +162,16 @@ compile_client() {
   cp "$root/frameworks/$1/target/moorage-$1.jar" "$jar.new"
   mv "$jar.new" "$jar"
 }
+
+build_distributions() {
+  local archive package
+  archive=$(JAVA_HOME=$java_home "$root/distribution/archive/build-archive.sh" "$app")
+  printf '%s\n' "$archive"
+  archive=${archive##*build-archive: }
+  if command -v dpkg-deb >/dev/null; then
+    package=$("$root/distribution/debian/build-package.sh" "${archive% has *}")
+    say "moor: built $package."
+  else
+    say "moor: skipped the Debian package, because dpkg-deb is not installed."
+  fi
+}

@@ -45,6 +45,11 @@ final class AgentVerb extends HostVerb {
     private Optional<String> token = Optional.empty();
 
     @Option(
+            names = "--no-start",
+            description = "for join: exit after joining, so that a service manager can start the agent")
+    private boolean noStart;
+
+    @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT[,HOST:PORT...]",
             description = "master addresses (default: those saved when the agent joined)")
@@ -104,7 +109,18 @@ final class AgentVerb extends HostVerb {
     @Override
     ExitCode run() throws InterruptedException {
         applyLogFormat();
+        if (noStart && action.isEmpty()) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor agent'.",
+                    "--no-start applies only to 'join'.",
+                    "moor agent join TOKEN --no-start");
+        }
         var dialled = masters();
+        if (noStart) {
+            answer(Json.object().put("data", data().toString()));
+            say("Joined the cluster; the agent's certificate is in '%s'.".formatted(data()));
+            return ExitCode.OK;
+        }
         var agent = RunningAgent.start(
                 surroundings(),
                 options.flags(

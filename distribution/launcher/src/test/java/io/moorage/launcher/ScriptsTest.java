@@ -31,6 +31,8 @@ class ScriptsTest {
                         "core/ui/src/main/build/build.sh",
                         "distribution/archive/build-archive.sh",
                         "distribution/archive/link-runtime.sh",
+                        "distribution/debian/build-package.sh",
+                        "distribution/debian/maintainer-script",
                         "distribution/end-to-end/fresh-machine",
                         "distribution/images/build-image.sh",
                         "distribution/launcher/scripts/document-api.sh",
@@ -38,6 +40,7 @@ class ScriptsTest {
                         "distribution/vm-tests/vm",
                         "distribution/vm-tests/guest/cgroups",
                         "distribution/vm-tests/guest/control",
+                        "distribution/vm-tests/guest/package",
                         "examples/build-web-image.sh")
                 .directory(root.toFile())
                 .redirectErrorStream(true);

@@ -27,6 +27,10 @@ record VirtualMachine(Path directory) {
                 .toArray(String[]::new));
     }
 
+    void reboot() throws IOException, InterruptedException {
+        control("reboot");
+    }
+
     void stop() throws IOException, InterruptedException {
         control("stop");
     }

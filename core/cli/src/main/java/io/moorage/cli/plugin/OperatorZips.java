@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -107,6 +108,8 @@ public record OperatorZips(Path folder) {
             Path temporary = Files.createTempFile(folder, ".installing-", "");
             try {
                 String sha256 = copy(file, temporary);
+                giveToMaster(folder);
+                giveToMaster(temporary);
                 var plain = folder.resolve(plainName(file, sha256));
                 if (Files.exists(plain) && Files.mismatch(plain, temporary) < 0) {
                     return new Copied(plain, sha256, false);
@@ -130,6 +133,14 @@ public record OperatorZips(Path folder) {
                     "Cannot copy '%s' to '%s'.".formatted(file, folder),
                     e.toString(),
                     "Check that the source is a regular file and that the disk has free space.");
+        }
+    }
+
+    /** Lets a master that runs as its own user read and delete what root installs. */
+    private void giveToMaster(Path path) throws IOException {
+        if (Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0)) {
+            var master = Files.getAttribute(folder.resolveSibling("."), "unix:uid");
+            Files.setAttribute(path, "unix:uid", master, LinkOption.NOFOLLOW_LINKS);
         }
     }
 
