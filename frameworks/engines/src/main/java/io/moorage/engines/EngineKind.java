@@ -19,6 +19,7 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.volume.PersistentVolumes;
 import java.util.Collection;
 import java.util.HashMap;
@@ -82,6 +83,9 @@ record EngineKind(Clusters clusters, Controller controller) implements WorkloadK
     private Map<String, String> admit(Change change, Role role, ClusterSpec spec) {
         var users = new HashMap<String, String>();
         spec.components().forEach((name, component) -> {
+            ParameterProblem.find(component.task()).ifPresent(problem -> {
+                throw new RejectedException(422, problem.message());
+            });
             var admission = Admission.of(
                     change.turn().caller(),
                     component.task().withIdentity(role, component.task().user()),

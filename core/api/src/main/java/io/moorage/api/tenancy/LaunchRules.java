@@ -1,6 +1,7 @@
 package io.moorage.api.tenancy;
 
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.DockerOptions;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import java.util.ArrayList;
@@ -44,12 +45,17 @@ public record LaunchRules(
                     "add-host",
                     "cap-drop",
                     "dns",
+                    "dns-opt",
+                    "dns-option",
                     "dns-search",
+                    "domainname",
                     "entrypoint",
                     "env",
                     "hostname",
                     "init",
                     "read-only",
+                    "restart",
+                    "rm",
                     "shm-size",
                     "stop-signal",
                     "workdir"));
@@ -133,6 +139,13 @@ public record LaunchRules(
                 .map(ContainerInfo.Parameter::key)
                 .filter(key -> !key.equals(ProcessAccess.USER_PARAMETER))
                 .forEach(key -> require("docker_parameters", key, found));
+        container.parameters().stream()
+                .filter(parameter -> !privileged && DockerOptions.privileged(parameter))
+                .forEach(parameter ->
+                        found.add(new Violation("privileged", "the Docker parameter '%s'".formatted(parameter.key()))));
+        DockerOptions.value(container.parameters(), "network")
+                .filter(name -> !DockerOptions.NETWORK_MODES.contains(name))
+                .ifPresent(name -> require("networks", name, found));
         container.networks().forEach(network -> require("networks", network.name(), found));
     }
 

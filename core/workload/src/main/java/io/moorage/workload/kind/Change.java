@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.Optional;
 
@@ -25,8 +26,11 @@ public record Change(Turn turn, String id, Role role, Call call) {
         return call.flag("purge", false);
     }
 
-    /** Returns the specification to store, with its default user, or rejects it for violating the launch policy. */
+    /** Returns the specification to store, with its default user, or rejects its parameters or policy violations. */
     public TaskSpec admit(TaskSpec spec) {
+        ParameterProblem.find(spec).ifPresent(problem -> {
+            throw new RejectedException(422, problem.message());
+        });
         var admission = Admission.of(turn.caller(), spec.withIdentity(role, spec.user()), Optional.empty());
         if (admission.rejection().isPresent()) {
             throw new RejectedException(403, admission.rejection().get());

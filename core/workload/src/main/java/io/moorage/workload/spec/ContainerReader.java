@@ -4,6 +4,7 @@ import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.DockerOptions;
 import io.moorage.api.Experimental;
 import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
@@ -11,16 +12,12 @@ import io.moorage.workload.json.Dialect;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The reader of containers, volumes and networks. Its public methods read the parts that all APIs spell alike. */
 @Experimental(since = "0.2")
 public final class ContainerReader {
-
-    /** Docker would take these names for its built-in modes. */
-    private static final Set<String> RESERVED_NETWORKS = Set.of("host", "bridge", "none", "default");
 
     private enum Access {
         RO,
@@ -66,9 +63,9 @@ public final class ContainerReader {
     public static List<ContainerInfo.Volume> volumes(Cursor container) {
         return container.objects("volumes", SpecLimits.VOLUMES_MAX).stream()
                 .filter(entry -> !entry.has("secret"))
-                // The service framework reads external and persistent volumes itself.
-                .filter(entry ->
-                        entry.dialect() != Dialect.MARATHON || !(entry.has("external") || entry.has("persistent")))
+                // Services read their persistent and external volumes themselves, and cron its external ones.
+                .filter(entry -> entry.dialect() != Dialect.MARATHON || !entry.has("persistent"))
+                .filter(entry -> entry.dialect() == Dialect.NATIVE || !entry.has("external"))
                 .map(ContainerReader::volume)
                 .toList();
     }
@@ -121,7 +118,7 @@ public final class ContainerReader {
     /** Reads a network whose name is in the given field. */
     public static NamedNetwork namedNetwork(Cursor parent, String field, Map<String, String> labels) {
         var name = parent.text(field, "", NAME_LENGTH_MAX);
-        if (RESERVED_NETWORKS.contains(name)) {
+        if (DockerOptions.NETWORK_MODES.contains(name)) {
             parent.invalidAt(field, "Must not be '%s', which is a network mode.", name);
         }
         try {

@@ -5,7 +5,7 @@ import io.moorage.api.Experimental;
 import java.util.List;
 
 /**
- * The image and host volumes of a task.
+ * The image and volumes of a task.
  *
  * @param image empty for a process
  */
@@ -16,13 +16,26 @@ public record ContainerSpec(
         boolean forcePullImage,
         boolean privileged,
         List<ContainerInfo.Parameter> parameters,
-        List<ContainerInfo.Volume> volumes) {
+        List<ContainerInfo.Volume> volumes,
+        List<DriverVolumeSpec> driverVolumes) {
     /** A process without volumes. */
     public static final ContainerSpec PROCESS = new ContainerSpec(Type.MESOS, "", false, false, List.of(), List.of());
 
     public ContainerSpec {
         parameters = List.copyOf(parameters);
         volumes = List.copyOf(volumes);
+        driverVolumes = List.copyOf(driverVolumes);
+    }
+
+    /** Describes a container that has only host volumes. */
+    public ContainerSpec(
+            Type type,
+            String image,
+            boolean forcePullImage,
+            boolean privileged,
+            List<ContainerInfo.Parameter> parameters,
+            List<ContainerInfo.Volume> volumes) {
+        this(type, image, forcePullImage, privileged, parameters, volumes, List.of());
     }
 
     /** The containerizer that the user named. Docker runs the images of both. */

@@ -104,6 +104,7 @@ public final class TaskBuilder {
                     : Optional.of(ContainerInfo.process(container.volumes(), networks, mappings));
         }
         var parameters = new ArrayList<>(container.parameters());
+        container.driverVolumes().forEach(volume -> parameters.add(volume.parameter()));
         // As in Mesos, Docker ignores the user of a command.
         spec.user().ifPresent(user -> {
             parameters.removeIf(parameter -> parameter.key().equals("user"));

@@ -86,7 +86,8 @@ public record TaskSpec(
                 old.forcePullImage(),
                 old.privileged(),
                 Stream.concat(old.parameters().stream(), added.stream()).toList(),
-                old.volumes()));
+                old.volumes(),
+                old.driverVolumes()));
         return new TaskSpec(command, env, fetch, user, executor, extended, network, sizes, claim, constraints, secrets);
     }
 }

@@ -11,6 +11,7 @@ import io.moorage.batch.model.WorkflowReader;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.task.Reconciliation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,6 +58,14 @@ public final class Commands {
     private static Result<List<Job>> admit(Turn turn, List<JobDefinition> definitions) {
         var jobs = new ArrayList<Job>();
         for (var given : definitions) {
+            var problem = ParameterProblem.find(given.spec());
+            if (problem.isPresent()) {
+                return Result.refused(
+                        Kind.INVALID,
+                        "Job '%s' is not valid: %s",
+                        given.id(),
+                        problem.get().message());
+            }
             var admission = Admission.of(turn.caller(), given.spec(), Optional.empty());
             if (admission.rejection().isPresent()) {
                 return Result.refused(

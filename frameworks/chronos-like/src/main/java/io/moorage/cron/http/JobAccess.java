@@ -11,6 +11,7 @@ import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.ParameterProblem;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -61,6 +62,10 @@ record JobAccess(CronState state, Requester caller) {
         var stored = state.job(given.name()).map(job -> job.definition().spec());
         if (stored.equals(Optional.of(given.spec()))) {
             return then.apply(given);
+        }
+        var problem = ParameterProblem.find(given.spec());
+        if (problem.isPresent()) {
+            return ChronosAnswer.bad(problem.get().message());
         }
         var admission = Admission.of(caller, given.spec(), stored);
         // The reader treats Chronos' default "root" as no user. It stays root where the policy allows that.

@@ -117,7 +117,8 @@ final class CronSpecReader extends SpecReader {
                     container.bool("forcePullImage", false),
                     false,
                     ContainerReader.parameters(container),
-                    ContainerReader.volumes(container));
+                    ContainerReader.volumes(container),
+                    ExternalVolumeJson.readAll(container, image.isPresent()));
         });
     }
 

@@ -127,6 +127,7 @@ public final class JobWriter {
                         .put("hostPath", volume.hostPath())
                         .put("containerPath", volume.containerPath())
                         .put("mode", volume.readOnly() ? "RO" : "RW"));
+        container.driverVolumes().forEach(volume -> ExternalVolumeJson.write(volumes.addObject(), volume));
         json.put("forcePullImage", container.forcePullImage());
         SpecWriter.parameters(json, container);
     }

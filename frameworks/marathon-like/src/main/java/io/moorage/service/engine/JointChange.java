@@ -16,6 +16,7 @@ import io.moorage.service.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.ParameterProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -200,6 +201,8 @@ final class JointChange {
                 .filter(view::foreign)
                 .forEach(id -> refuse(Refusal.of(
                         Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
+        ParameterProblem.find(given.spec())
+                .ifPresent(problem -> refuse(Refusal.invalidObject(problem.path(), problem.message())));
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
         admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
         var admitted = given.withSpec(admission.spec());

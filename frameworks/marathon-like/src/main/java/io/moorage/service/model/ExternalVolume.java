@@ -3,6 +3,7 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerInfo;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.DriverVolumeSpec;
 import io.moorage.workload.spec.SpecLimits;
 import io.moorage.workload.spec.TaskSpec;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A volume of a Docker volume driver, which Marathon calls provider {@code dvdi}.
@@ -85,21 +85,15 @@ public record ExternalVolume(
         }
     }
 
-    /** Returns the volume in the CSV syntax of {@code docker run --mount}. */
     ContainerInfo.Parameter parameter() {
-        var fields = new ArrayList<>(List.of("source=" + name, "target=" + containerPath, "readonly=" + readOnly));
+        var passed = new ArrayList<ContainerInfo.Parameter>();
         options.forEach((key, value) -> {
-            if (key.equals(DRIVER)) {
-                fields.add("volume-driver=" + value);
-            } else if (key.startsWith(PREFIX)) {
-                fields.add("volume-opt=" + key.substring(PREFIX.length()) + "=" + value);
+            if (key.startsWith(PREFIX) && !key.equals(DRIVER)) {
+                passed.add(new ContainerInfo.Parameter(key.substring(PREFIX.length()), value));
             }
         });
-        size.ifPresent(given -> fields.add("volume-opt=size=" + given));
-        return new ContainerInfo.Parameter(
-                "mount",
-                fields.stream()
-                        .map(field -> field.matches("[^,\"]*") ? field : "\"" + field.replace("\"", "\"\"") + "\"")
-                        .collect(Collectors.joining(",")));
+        size.ifPresent(given -> passed.add(new ContainerInfo.Parameter("size", given.toString())));
+        return new DriverVolumeSpec(containerPath, readOnly, name, options.getOrDefault(DRIVER, ""), passed)
+                .parameter();
     }
 }

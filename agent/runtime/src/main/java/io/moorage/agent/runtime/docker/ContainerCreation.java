@@ -8,8 +8,8 @@ import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.RestartPolicy;
 import io.moorage.api.CommandInfo;
-import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerInfo.PortMapping;
+import io.moorage.api.DockerOptions;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation.Isolation;
@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,17 +53,7 @@ final class ContainerCreation {
         var host = new HostConfig()
                 .withRestartPolicy(RestartPolicy.noRestart())
                 .withPrivileged(info.privileged())
-                .withMounts(ContainerMounts.of(container, info.volumes(), isolation))
-                .withLogConfig(new LogConfig(
-                        // Unlike json-file, this driver preserves bytes that are not UTF-8.
-                        LogConfig.LoggingType.LOCAL,
-                        Map.of(
-                                "compress",
-                                "false",
-                                "max-size",
-                                Long.toString(config.logBytesMax()),
-                                "max-file",
-                                Integer.toString(config.logFilesMax()))));
+                .withMounts(ContainerMounts.of(container, info.volumes(), isolation));
         limit(host, isolation.limits());
         command(container.task().command(), create);
         container.task().terminal().ifPresent(size -> create.withTty(true).withStdinOpen(true));
@@ -72,20 +61,43 @@ final class ContainerCreation {
                 .ifPresentOrElse(
                         holder -> host.withNetworkMode(GroupNetworks.JOIN + holder),
                         () -> connect(container, host, create));
-        var parameters =
-                DockerParameters.apply(IsolatorOptions.apply(isolation, info.parameters(), host), create, host);
+        var parameters = new DockerParameters(IsolatorOptions.apply(isolation, info.parameters(), host));
+        parameters.apply(create, host);
+        host.withLogConfig(logging(parameters));
         if (RoleUser.id(Objects.requireNonNullElse(create.getUser(), "")).isPresent()) {
             // The tenant chooses the image, so a setuid program in it must not make the task root.
             var options = new ArrayList<String>(Objects.requireNonNullElse(host.getSecurityOpts(), List.of()));
             options.add("no-new-privileges");
             host.withSecurityOpts(options);
         }
-        var labels = new TreeMap<>(parameters.labels());
+        var labels = new TreeMap<>(parameters.pairs("label"));
         labels.putAll(ContainerLabels.of(config.owner(), container));
-        create.withName(ContainerLabels.name(config.owner(), container.containerId()))
+        CustomNames.of(container)
+                .ifPresent(name -> labels.put(CustomNames.LABEL, CustomNames.reference(config.owner(), container)));
+        create.withName(name(container))
                 .withLabels(labels)
-                .withEnv(environment(container, isolation, parameters.environment()))
+                .withEnv(environment(container, isolation, parameters.pairs("env")))
                 .withHostConfig(host);
+    }
+
+    private String name(ContainerConfig container) {
+        return CustomNames.of(container).orElseGet(() -> ContainerLabels.name(config.owner(), container.containerId()));
+    }
+
+    /**
+     * Returns a log that the agent can copy to the sandbox, which gets the output even with the driver {@code none}, as in
+     * Mesos. Unlike {@code json-file}, {@code local} preserves bytes that are not UTF-8, but it takes fewer options.
+     */
+    private LogConfig logging(DockerParameters parameters) {
+        var options = parameters.pairs("log-opt");
+        var given = parameters.last("log-driver", options.isEmpty() ? "local" : "json-file");
+        var driver = given.equals("none") ? "local" : given;
+        // Docker serves the log of a remote driver from a cache.
+        var prefix = driver.equals("local") || driver.equals("json-file") ? "" : "cache-";
+        options.putIfAbsent(prefix + "compress", "false");
+        options.putIfAbsent(prefix + "max-size", Long.toString(config.logBytesMax()));
+        options.putIfAbsent(prefix + "max-file", Integer.toString(config.logFilesMax()));
+        return new LogConfig(Objects.requireNonNull(LogConfig.LoggingType.fromValue(driver)), options);
     }
 
     private static void limit(HostConfig host, Limits limits) {
@@ -119,21 +131,23 @@ final class ContainerCreation {
     }
 
     static String networkMode(ContainerConfig container) {
-        return container.networks().isEmpty()
-                ? container.task().container().orElseThrow().network().name().toLowerCase(Locale.ROOT)
-                : container.networks().getFirst().name();
+        var info = container.task().container().orElseThrow();
+        return DockerOptions.value(info.parameters(), "network")
+                .orElseGet(() -> container.networks().isEmpty()
+                        ? info.network().name().toLowerCase(Locale.ROOT)
+                        : container.networks().getFirst().name());
     }
 
     /** Sets the network and the published ports. */
     void connect(ContainerConfig container, HostConfig host, CreateContainerCmd create) {
-        var info = container.task().container().orElseThrow();
-        host.withNetworkMode(networkMode(container));
+        var mode = networkMode(container);
+        host.withNetworkMode(mode);
         if (container.portMappings().isEmpty()) {
             return;
         }
-        if (info.network() != ContainerInfo.Network.BRIDGE
-                && container.networks().isEmpty()) {
-            throw new IllegalArgumentException("port mappings require network BRIDGE, not " + info.network());
+        if (mode.equals("host") || mode.equals("none")) {
+            throw new IllegalArgumentException(
+                    "port mappings require network BRIDGE, not " + mode.toUpperCase(Locale.ROOT));
         }
         var ports = new Ports();
         var exposed = new ArrayList<ExposedPort>();
@@ -179,7 +193,7 @@ final class ContainerCreation {
         all.putAll(container.task().command().environment());
         all.putAll(parameters);
         all.put("MESOS_SANDBOX", ContainerMounts.SANDBOX);
-        all.put("MESOS_CONTAINER_NAME", ContainerLabels.name(config.owner(), container.containerId()));
+        all.put("MESOS_CONTAINER_NAME", name(container));
         if (container.task().executor().isPresent()) {
             all.put("MESOS_DIRECTORY", ContainerMounts.SANDBOX);
         }

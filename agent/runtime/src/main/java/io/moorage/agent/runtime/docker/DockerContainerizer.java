@@ -105,7 +105,7 @@ public final class DockerContainerizer implements Containerizer {
     }
 
     private DockerContainer container(ContainerConfig container, Stage stage) {
-        var name = ContainerLabels.name(config.owner(), container.containerId());
+        var name = CustomNames.reference(config.owner(), container);
         var log = new SandboxLog(engine, name, Path.of(container.sandbox()), config);
         return new DockerContainer(container, name, log, stage);
     }
@@ -392,12 +392,11 @@ public final class DockerContainerizer implements Containerizer {
 
     @Override
     public void grow(ContainerConfig grown, Runnable done) {
-        work.grow(grown, ContainerLabels.name(config.owner(), grown.containerId()), done);
+        work.grow(grown, CustomNames.reference(config.owner(), grown), done);
     }
 
     @Override
     public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
-        return new DockerExec(
-                engine, ContainerLabels.name(config.owner(), container.containerId()), container, pid, request);
+        return new DockerExec(engine, CustomNames.reference(config.owner(), container), container, pid, request);
     }
 }

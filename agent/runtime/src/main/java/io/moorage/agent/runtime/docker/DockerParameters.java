@@ -1,171 +1,168 @@
 package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.Device;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Link;
 import com.github.dockerjava.api.model.Ulimit;
+import com.github.dockerjava.api.model.Volume;
+import com.github.dockerjava.api.model.VolumesFrom;
 import io.moorage.api.ContainerInfo.Parameter;
-import java.util.ArrayList;
+import io.moorage.api.DockerOptions;
+import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Flags of the Docker command line that a task may add. Only those are here that reach nothing of the host and undo nothing that the agent sets:
- * limits, mounts, networks, logs, names, restarts and privileges have their own fields or none. The exception is {@code mount}, for volume drivers, which tenants need a grant to use.
- */
+/** Translates {@link DockerOptions} for the engine's API. An invalid parameter causes {@link IllegalArgumentException}. */
 final class DockerParameters {
-    static final List<String> ALLOWED = List.of(
-            "add-host",
-            "cap-drop",
-            "dns",
-            "dns-search",
-            "entrypoint",
-            "env",
-            "hostname",
-            "init",
-            "label",
-            "mount",
-            "read-only",
-            "shm-size",
-            "stop-signal",
-            "tmpfs",
-            "ulimit",
-            "user",
-            "workdir");
+    private static final String SIZE_UNITS = "bkmgt";
 
-    private static final Map<Character, Long> SIZE_UNITS = Map.of('b', 1L, 'k', 1L << 10, 'm', 1L << 20, 'g', 1L << 30);
+    private final Map<String, List<String>> byOption;
 
-    private final SortedMap<String, String> environment = new TreeMap<>();
-    private final SortedMap<String, String> labels = new TreeMap<>();
-    private final Map<String, String> tmpfs = new TreeMap<>();
-    private final List<String> extraHosts = new ArrayList<>();
-    private final List<String> dns = new ArrayList<>();
-    private final List<String> dnsSearch = new ArrayList<>();
-    private final List<Ulimit> ulimits = new ArrayList<>();
-    private final List<Capability> capabilitiesDropped = new ArrayList<>();
-
-    private DockerParameters() {}
-
-    /**
-     * Writes the parameters into what will be created, except environment and labels, which are joined with others.
-     *
-     * @throws IllegalArgumentException with the reason, if one of them is not allowed or makes no sense
-     */
-    static DockerParameters apply(List<Parameter> parameters, CreateContainerCmd create, HostConfig host) {
-        var all = new DockerParameters();
-        parameters.forEach(parameter -> all.take(parameter, create, host));
-        host.withTmpFs(all.tmpfs)
-                .withExtraHosts(all.extraHosts.toArray(String[]::new))
-                .withDns(all.dns)
-                .withDnsSearch(all.dnsSearch)
-                .withUlimits(all.ulimits)
-                .withCapDrop(all.capabilitiesDropped.toArray(Capability[]::new));
-        return all;
+    DockerParameters(List<Parameter> parameters) {
+        parameters.forEach(parameter -> DockerOptions.problem(parameter).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem);
+        }));
+        byOption = parameters.stream()
+                .collect(Collectors.groupingBy(
+                        DockerOptions::name, Collectors.mapping(Parameter::value, Collectors.toList())));
     }
 
-    SortedMap<String, String> environment() {
-        return environment;
+    /** Sets the options, except those that {@link ContainerCreation} combines with the agent's own settings. */
+    void apply(CreateContainerCmd create, HostConfig host) {
+        byOption.forEach((option, values) -> set(option, values, create, host));
     }
 
-    SortedMap<String, String> labels() {
-        return labels;
+    /** Returns the values of an option of the form NAME=VALUE. */
+    SortedMap<String, String> pairs(String option) {
+        return split(byOption.getOrDefault(option, List.of()), "=");
     }
 
-    private void take(Parameter parameter, CreateContainerCmd create, HostConfig host) {
-        var value = parameter.value();
-        switch (parameter.key()) {
-            case "add-host" -> extraHosts.add(value);
-            case "cap-drop" -> capabilitiesDropped.add(capability(value));
-            case "dns" -> dns.add(value);
-            case "dns-search" -> dnsSearch.add(value);
-            case "entrypoint" -> create.withEntrypoint(value);
-            case "env" -> put(environment, parameter);
-            case "hostname" -> create.withHostName(value);
-            case "init" -> host.withInit(yes(parameter));
-            case "label" -> label(parameter);
+    String last(String option, String absent) {
+        return byOption.getOrDefault(option, List.of(absent)).getLast();
+    }
+
+    private static void set(String option, List<String> values, CreateContainerCmd create, HostConfig host) {
+        var last = values.getLast();
+        boolean enabled = !last.equals("false");
+        switch (option) {
+            case "env", "label", "log-driver", "log-opt", "name", "network" -> {}
+            case "restart", "rm" -> {} // Their only valid values describe what the agent always does.
+            case "add-host" -> host.withExtraHosts(values.toArray(String[]::new));
+            case "blkio-weight" -> host.withBlkioWeight(Integer.valueOf(last));
+            case "cap-add" -> host.withCapAdd(capabilities(values));
+            case "cap-drop" -> host.withCapDrop(capabilities(values));
+            case "cgroup-parent" -> host.withCgroupParent(last);
+            case "cpu-period" -> host.withCpuPeriod(Long.valueOf(last));
+            case "cpu-quota" -> host.withCpuQuota(Long.valueOf(last));
+            case "cpuset-cpus" -> host.withCpusetCpus(last);
+            case "cpuset-mems" -> host.withCpusetMems(last);
+            case "device" ->
+                host.withDevices(Stream.concat(
+                                Stream.ofNullable(host.getDevices()).flatMap(Arrays::stream),
+                                values.stream().map(Device::parse))
+                        .toList());
+            case "dns" -> host.withDns(values);
+            case "dns-option" -> host.withDnsOptions(values);
+            case "dns-search" -> host.withDnsSearch(values);
+            case "domainname" -> create.withDomainName(last);
+            case "entrypoint" -> create.withEntrypoint(last);
+            case "group-add" -> host.withGroupAdd(values);
+            case "hostname" -> create.withHostName(last);
+            case "init" -> host.withInit(enabled);
+            case "ip" -> create.withIpv4Address(last);
+            case "ip6" -> create.withIpv6Address(last);
+            case "ipc" -> host.withIpcMode(last);
+            case "link" ->
+                host.withLinks(values.stream()
+                        .map(link -> Link.parse(link.contains(":") ? link : link + ":" + link))
+                        .toList());
+            case "mac-address" -> create.withMacAddress(last);
+            case "memory-reservation" -> host.withMemoryReservation(bytes(last));
+            case "memory-swap" -> host.withMemorySwap(bytes(last));
+            case "memory-swappiness" -> host.withMemorySwappiness(Long.valueOf(last));
             case "mount" ->
                 host.withMounts(Stream.concat(
                                 Stream.ofNullable(host.getMounts()).flatMap(List::stream),
-                                Stream.of(DriverVolume.parse(value)))
+                                values.stream().map(DriverVolume::parse))
                         .toList());
-            case "read-only" -> host.withReadonlyRootfs(yes(parameter));
-            case "shm-size" -> host.withShmSize(size(parameter));
-            case "stop-signal" -> create.withStopSignal(value);
-            case "tmpfs" -> tmpfs(value);
-            case "ulimit" -> ulimits.add(ulimit(parameter));
-            case "user" -> create.withUser(value);
-            case "workdir" -> create.withWorkingDir(value);
-            default ->
-                throw new IllegalArgumentException("Docker parameter '%s' is not allowed; allowed parameters: %s"
-                        .formatted(parameter.key(), String.join(", ", ALLOWED)));
+            case "network-alias" -> create.withAliases(values);
+            case "oom-kill-disable" -> host.withOomKillDisable(enabled);
+            case "oom-score-adj" -> host.withOomScoreAdj(Integer.valueOf(last));
+            case "pid" -> host.withPidMode(last);
+            case "pids-limit" -> host.withPidsLimit(Long.valueOf(last));
+            case "privileged" -> host.withPrivileged(enabled);
+            case "read-only" -> host.withReadonlyRootfs(enabled);
+            case "runtime" -> host.withRuntime(last);
+            case "security-opt" -> host.withSecurityOpts(values);
+            case "shm-size" -> host.withShmSize(bytes(last));
+            case "stop-signal" -> create.withStopSignal(last);
+            case "sysctl" -> host.withSysctls(split(values, "="));
+            case "tmpfs" -> host.withTmpFs(split(values, ":"));
+            case "ulimit" ->
+                host.withUlimits(values.stream().map(DockerParameters::ulimit).toList());
+            case "user" -> create.withUser(last);
+            case "userns" -> host.withUsernsMode(last);
+            case "uts" -> host.withUtSMode(last);
+            case "volume" -> volumes(values, create, host);
+            case "volume-driver" -> host.withVolumeDriver(last);
+            case "volumes-from" ->
+                host.withVolumesFrom(values.stream().map(VolumesFrom::parse).toList());
+            case "workdir" -> create.withWorkingDir(last);
+            default -> throw new IllegalStateException("Docker option '%s' has no translation.".formatted(option));
         }
     }
 
-    private void label(Parameter parameter) {
-        if (parameter.value().startsWith(ContainerLabels.PREFIX)) {
-            throw new IllegalArgumentException("label '%s' uses the prefix '%s', which is reserved for the agent"
-                    .formatted(parameter.value(), ContainerLabels.PREFIX));
+    private static void volumes(List<String> values, CreateContainerCmd create, HostConfig host) {
+        host.withBinds(values.stream()
+                .filter(value -> value.contains(":"))
+                .map(Bind::parse)
+                .toList());
+        create.withVolumes(values.stream()
+                .filter(value -> !value.contains(":"))
+                .map(Volume::new)
+                .toList());
+    }
+
+    static SortedMap<String, String> split(List<String> values, String separator) {
+        var pairs = new TreeMap<String, String>();
+        for (var value : values) {
+            var parts = value.split(separator, 2);
+            pairs.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
-        put(labels, parameter);
+        return pairs;
     }
 
-    static void put(SortedMap<String, String> map, Parameter parameter) {
-        int equals = parameter.value().indexOf('=');
-        if (equals < 1) {
-            throw nonsense(parameter, "NAME=VALUE");
-        }
-        map.put(parameter.value().substring(0, equals), parameter.value().substring(equals + 1));
-    }
-
-    private void tmpfs(String value) {
-        int colon = value.indexOf(':');
-        tmpfs.put(colon < 0 ? value : value.substring(0, colon), colon < 0 ? "" : value.substring(colon + 1));
-    }
-
-    static Capability capability(String name) {
+    private static Capability[] capabilities(List<String> names) {
         try {
-            return Capability.valueOf(name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""));
+            return names.stream()
+                    .map(name ->
+                            Capability.valueOf(name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "")))
+                    .toArray(Capability[]::new);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("cannot drop unknown capability '%s'".formatted(name), e);
+            throw new IllegalArgumentException("unknown capability in " + names, e);
         }
     }
 
-    private static boolean yes(Parameter parameter) {
-        return switch (parameter.value()) {
-            case "true", "" -> true;
-            case "false" -> false;
-            default -> throw nonsense(parameter, "true or false");
-        };
+    private static long bytes(String size) {
+        var parts = (size.toLowerCase(Locale.ROOT) + "b").split("(?=[a-z])", -1);
+        long unit = 1L << (10 * SIZE_UNITS.indexOf(parts[1]));
+        return new BigDecimal(parts[0])
+                .multiply(BigDecimal.valueOf(unit))
+                .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 
-    private static long size(Parameter parameter) {
-        var text = parameter.value().toLowerCase(Locale.ROOT);
-        var unit = text.isEmpty() ? null : SIZE_UNITS.get(text.charAt(text.length() - 1));
-        try {
-            return unit == null
-                    ? Long.parseLong(text)
-                    : Math.multiplyExact(Long.parseLong(text.substring(0, text.length() - 1)), unit);
-        } catch (NumberFormatException | ArithmeticException e) {
-            throw nonsense(parameter, "a size such as 64m");
-        }
-    }
-
-    private static Ulimit ulimit(Parameter parameter) {
-        var parts = parameter.value().split("[=:]", 3);
-        try {
-            long soft = Long.parseLong(parts[1]);
-            return new Ulimit(parts[0], soft, parts.length == 3 ? Long.parseLong(parts[2]) : soft);
-        } catch (ArrayIndexOutOfBoundsException | NumberFormatException e) {
-            throw nonsense(parameter, "NAME=SOFT:HARD");
-        }
-    }
-
-    private static IllegalArgumentException nonsense(Parameter parameter, String expected) {
-        return new IllegalArgumentException("Docker parameter '%s' has invalid value '%s'; expected %s"
-                .formatted(parameter.key(), parameter.value(), expected));
+    private static Ulimit ulimit(String value) {
+        var parts = value.split("[=:]", -1);
+        return new Ulimit(parts[0], Long.parseLong(parts[1]), Long.parseLong(parts[parts.length - 1]));
     }
 }

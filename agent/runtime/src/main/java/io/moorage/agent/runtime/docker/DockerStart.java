@@ -100,6 +100,10 @@ final class DockerStart {
             throws IOException, EngineUnavailableException {
         var before = EngineState.ask(engine, name);
         if (before instanceof EngineState.Absent) {
+            var custom = CustomNames.of(container);
+            if (custom.isPresent()) {
+                return failed(container, "another container on this host has the name '%s'".formatted(custom.get()));
+            }
             throw new EngineUnavailableException("container creation is still in progress");
         }
         return before instanceof EngineState.Created ? run(container, name) : new Outcome.Started(before);

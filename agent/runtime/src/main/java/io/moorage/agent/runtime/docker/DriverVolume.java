@@ -4,7 +4,7 @@ import com.github.dockerjava.api.model.Driver;
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.VolumeOptions;
-import io.moorage.api.ContainerInfo;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -30,7 +30,7 @@ final class DriverVolume {
                 case "target", "dst", "destination" -> mount.withTarget(ContainerMounts.target(value));
                 case "readonly", "ro" -> mount.withReadOnly(!value.matches("false|0"));
                 case "volume-driver" -> driver.withName(value);
-                case "volume-opt" -> DockerParameters.put(options, new ContainerInfo.Parameter(pair[0], value));
+                case "volume-opt" -> options.putAll(DockerParameters.split(List.of(value), "="));
                 default -> require(false, "has the unknown field '%s'".formatted(pair[0]));
             }
         }

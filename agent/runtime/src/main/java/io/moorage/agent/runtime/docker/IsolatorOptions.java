@@ -1,45 +1,42 @@
 package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Device;
 import com.github.dockerjava.api.model.DeviceRequest;
 import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.api.ContainerInfo.Parameter;
+import io.moorage.api.DockerOptions;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Applies isolators' devices, command prefixes and Docker options. They may use more options than tasks may. */
+/** Applies isolators' devices, command prefixes and Docker options.  */
 public final class IsolatorOptions {
-    /** Each setter receives all values of its option. There is no 'pid': {@link ShellTermination} signals every visible process. */
-    private static final Map<String, BiConsumer<HostConfig, List<String>>> SETTERS = Map.ofEntries(
-            Map.entry("blkio-weight", (host, values) -> host.withBlkioWeight(Integer.valueOf(values.getLast()))),
-            Map.entry(
-                    "cap-add",
-                    (host, values) -> host.withCapAdd(
-                            values.stream().map(DockerParameters::capability).toArray(Capability[]::new))),
-            Map.entry("cgroup-parent", (host, values) -> host.withCgroupParent(values.getLast())),
-            Map.entry("cpuset-cpus", (host, values) -> host.withCpusetCpus(values.getLast())),
-            Map.entry("cpuset-mems", (host, values) -> host.withCpusetMems(values.getLast())),
-            Map.entry("gpus", IsolatorOptions::gpus),
-            Map.entry("group-add", HostConfig::withGroupAdd),
-            Map.entry("ipc", (host, values) -> host.withIpcMode(values.getLast())),
-            Map.entry("oom-score-adj", (host, values) -> host.withOomScoreAdj(Integer.valueOf(values.getLast()))),
-            Map.entry("runtime", (host, values) -> host.withRuntime(values.getLast())),
-            Map.entry("security-opt", HostConfig::withSecurityOpts),
-            Map.entry("sysctl", IsolatorOptions::sysctls));
+    /** Tasks request GPUs as a resource, so only isolators have this option. */
+    private static final String GPUS = "gpus";
+
+    /** The agent needs these before isolators run. */
+    private static final Set<String> ONLY_FOR_TASKS = Set.of("name", "network");
 
     private IsolatorOptions() {}
 
-    /** Throws {@link IllegalArgumentException} if an option is unknown, or one that only isolators have is malformed. */
+    /** Throws {@link IllegalArgumentException} if an option is unknown or malformed. */
     public static void validate(List<Parameter> options) {
-        set(options, new HostConfig());
+        for (var option : options) {
+            var name = DockerOptions.name(option);
+            if (name.equals(GPUS)) {
+                continue;
+            }
+            if (!DockerOptions.names().contains(name) || ONLY_FOR_TASKS.contains(name)) {
+                throw new IllegalArgumentException(
+                        "unknown Docker option '%s'; see docs/agent-extensions.md".formatted(name));
+            }
+            DockerOptions.problem(option).ifPresent(problem -> {
+                throw new IllegalArgumentException(problem);
+            });
+        }
     }
 
     /** Returns the task's parameters followed by the remaining options, which therefore override them. */
@@ -48,42 +45,24 @@ public final class IsolatorOptions {
                 .distinct()
                 .map(device -> new Device("rw", device.containerPath(), device.hostPath()))
                 .toList());
-        set(isolation.dockerOptions(), host);
+        var gpus = isolation.dockerOptions().stream()
+                .filter(option -> option.key().equals(GPUS))
+                .map(Parameter::value)
+                .toList();
+        if (!gpus.isEmpty()) {
+            gpus(host, gpus);
+        }
         return Stream.concat(
                         ofTask.stream(),
-                        isolation.dockerOptions().stream().filter(option -> !SETTERS.containsKey(option.key())))
+                        isolation.dockerOptions().stream()
+                                .filter(option -> !option.key().equals(GPUS)))
                 .toList();
-    }
-
-    private static void set(List<Parameter> options, HostConfig host) {
-        options.stream()
-                .filter(option -> !DockerParameters.ALLOWED.contains(option.key()))
-                .collect(Collectors.groupingBy(
-                        Parameter::key, Collectors.mapping(Parameter::value, Collectors.toList())))
-                .forEach((name, values) -> {
-                    var setter = SETTERS.get(name);
-                    if (setter == null) {
-                        throw new IllegalArgumentException("unknown Docker option '%s'; use one of %s"
-                                .formatted(
-                                        name,
-                                        Stream.concat(SETTERS.keySet().stream(), DockerParameters.ALLOWED.stream())
-                                                .sorted()
-                                                .toList()));
-                    }
-                    setter.accept(host, values);
-                });
     }
 
     private static void gpus(HostConfig host, List<String> values) {
         host.withDeviceRequests(List.of(new DeviceRequest()
                 .withDeviceIds(List.of(String.join(",", values).split(",", -1)))
                 .withCapabilities(List.of(List.of("gpu")))));
-    }
-
-    private static void sysctls(HostConfig host, List<String> values) {
-        var sysctls = new TreeMap<String, String>();
-        values.forEach(value -> DockerParameters.put(sysctls, new Parameter("sysctl", value)));
-        host.withSysctls(sysctls);
     }
 
     /** Puts a prefix before the entry point. Docker then ignores the image's entry point and command, so they are copied. */

@@ -29,17 +29,15 @@ final class NamedNetworks {
         if (networks.size() < 2) {
             return;
         }
-        var connected = engine.call(docker -> docker.inspectContainerCmd(name).exec())
-                .getNetworkSettings()
-                .getNetworks()
-                .keySet();
+        var container = engine.call(docker -> docker.inspectContainerCmd(name).exec());
+        var connected = container.getNetworkSettings().getNetworks().keySet();
         if (!connected.contains(networks.getFirst().name())) {
             return; // It uses the network namespace of another container.
         }
         for (var network : networks) {
             if (!connected.contains(network.name())) {
                 engine.call(docker -> docker.connectToNetworkCmd()
-                        .withContainerId(name)
+                        .withContainerId(container.getId())
                         .withNetworkId(network.name())
                         .exec());
             }

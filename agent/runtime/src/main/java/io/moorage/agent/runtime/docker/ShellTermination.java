@@ -2,7 +2,10 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.HostConfig;
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +28,7 @@ final class ShellTermination {
     static void install(CreateContainerCmd create) {
         var arguments = create.getCmd();
         if (Arrays.equals(create.getEntrypoint(), new String[] {SHELL})
+                && hasOwnPids(create.getHostConfig())
                 && arguments != null
                 && arguments.length == 2
                 && arguments[0].equals("-c")) {
@@ -38,13 +42,15 @@ final class ShellTermination {
             var container =
                     engine.call(docker -> docker.inspectContainerCmd(name).exec());
             var arguments = container.getConfig().getCmd();
-            if (arguments == null || arguments.length != 2 || !arguments[1].startsWith(HANDLER)) {
+            if (!hasOwnPids(container.getHostConfig())
+                    || arguments == null
+                    || arguments.length != 2
+                    || !arguments[1].startsWith(HANDLER)) {
                 return false;
             }
             // Docker's init would forward the signal, and the command would receive it twice.
             int skipped = Boolean.TRUE.equals(container.getHostConfig().getInit()) ? 1 : 0;
-            // Lists the processes first, so that commands started by a signal handler are not signalled. This is safe
-            // only in a private PID namespace; DockerParameters does not allow 'pid'.
+            // Lists the processes first, so that commands started by a signal handler are not signalled.
             String script = "trap '' TERM; cd /proc && set -- [0-9]* && shift %d && kill \"$@\"".formatted(skipped);
             var exec = engine.call(docker ->
                     docker.execCreateCmd(name).withCmd(SHELL, "-c", script).exec());
@@ -53,5 +59,10 @@ final class ShellTermination {
             LOG.debug("Cannot signal all processes of container '{}': {}", name, e.getMessage());
             return false;
         }
+    }
+
+    /** In a shared PID namespace, "every process" would include those of the host or of another container. */
+    private static boolean hasOwnPids(@Nullable HostConfig host) {
+        return host != null && Objects.requireNonNullElse(host.getPidMode(), "").isEmpty();
     }
 }

@@ -406,7 +406,7 @@ class DockerContainerizerTest extends ContainerizerContract {
     void shouldRefuseWhatMayNotBe() {
         // given
         var asked = Map.of(
-                "parameter 'volume'", container(Network.NONE, List.of(new Parameter("volume", "/:/host"))),
+                "parameter 'publish'", container(Network.NONE, List.of(new Parameter("publish", "80"))),
                 "'moorage.'", container(Network.NONE, List.of(new Parameter("label", "moorage.agent=other"))),
                 "host port 1", withPort(Network.BRIDGE, 1),
                 "require network BRIDGE", withPort(Network.HOST, 31_000),

@@ -11,6 +11,10 @@ import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,5 +105,61 @@ class DockerIsolationTest {
 
     private static TaskInfoBuilder in(String network) {
         return shell("sleep 600").container(Optional.of(IMAGE.withNetworks(List.of(NamedNetwork.of(network)))));
+    }
+
+    @Test
+    void shouldApplyTheParametersOfATask() throws Exception {
+        var file = Files.writeString(directory.resolve("bound"), "bound\n");
+        var task = withParameters(
+                "cat /file /proc/sys/net/core/somaxconn; grep CapBnd /proc/self/status; test -c /dev/card0 && grep -o eth0 /proc/net/dev",
+                "volume=" + file + ":/file:ro",
+                "sysctl=net.core.somaxconn=77",
+                "cap-drop=ALL",
+                "cap-add=chown",
+                "device=/dev/zero:/dev/card0",
+                "net=bridge",
+                "log-driver=none");
+
+        assertThat(agent.output(task)).containsExactly("bound", "77", "CapBnd:\t0000000000000001", "eth0");
+    }
+
+    @Test
+    void shouldSendOutputToTheLogDriverAndTheSandbox() throws Exception {
+        try (var syslog = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            syslog.setSoTimeout(60_000);
+            var task = withParameters(
+                    "echo hello",
+                    "log-driver=syslog",
+                    "log-opt=tag=shop",
+                    "log-opt=syslog-address=udp://127.0.0.1:" + syslog.getLocalPort());
+
+            assertThat(agent.output(task)).containsExactly("hello");
+
+            var packet = new DatagramPacket(new byte[1024], 1024);
+            syslog.receive(packet);
+            assertThat(packet.getData()).asString(StandardCharsets.UTF_8).contains("shop", "hello");
+        }
+    }
+
+    @Test
+    void shouldNameAContainerWithoutTouchingAnotherOfThatName() throws Exception {
+        var task = withParameters("echo $MESOS_CONTAINER_NAME; exec sleep 600", "name=" + OWNER);
+        var first = agent.launch(task);
+        long pid = agent.events.started(first).pid();
+
+        assertThat(agent.failure(task)).contains("another container on this host has the name");
+        assertThat(EngineState.ask(engine, CustomNames.reference(OWNER, agent.launched.getLast())))
+                .isEqualTo(new EngineState.Absent());
+        assertThat(EngineState.ask(engine, OWNER)).isEqualTo(new EngineState.Running(pid, ""));
+
+        agent.runtime.signal(first, 9);
+        agent.events.exited(first);
+        assertThat(agent.sandbox(first).resolve("stdout")).hasContent(OWNER);
+    }
+
+    private static TaskInfoBuilder withParameters(String command, String... pairs) {
+        return shell(command)
+                .container(Optional.of(DockerContainerizerTest.container(
+                        ContainerInfo.Network.NONE, DockerParametersTest.parse(pairs))));
     }
 }
