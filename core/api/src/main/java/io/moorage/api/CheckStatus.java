@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.util.Optional;
 
@@ -12,9 +13,24 @@ public sealed interface CheckStatus {
     @TypeName("Command")
     record Command(Optional<Integer> exitCode) implements CheckStatus {}
 
-    /** The response status of an HTTP check. */
+    /** The response to an HTTP check. See {@link CheckInfo#reportBodyUntil} for its body. */
     @TypeName("Http")
-    record Http(Optional<Integer> statusCode) implements CheckStatus {}
+    record Http(
+            Optional<Integer> statusCode,
+            @Compatible("Only shown to users.") Optional<Body> body) implements CheckStatus {
+        public Http {
+            body = body == null ? Optional.empty() : body;
+        }
+
+        public Http(Optional<Integer> statusCode) {
+            this(statusCode, Optional.empty());
+        }
+    }
+
+    /** The start of a response's body, decoded as UTF-8. */
+    record Body(String contentType, String text) {
+        public static final int BYTES_MAX = 2048;
+    }
 
     /** The outcome of a TCP check's connection attempt. */
     @TypeName("Tcp")

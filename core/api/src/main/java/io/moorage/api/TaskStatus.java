@@ -1,7 +1,9 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param exit the exit status, present in terminal updates from the agent
  * @param container the container status, present in updates from the agent once the task has a container
  * @param check the check status, present in every update from the agent if the task has a check
+ * @param healthResults one result for each of the task's health checks, only in updates that a health check caused
  */
 public record TaskStatus(
         TaskId taskId,
@@ -28,12 +31,34 @@ public record TaskStatus(
         Optional<ExitStatus> exit,
         Optional<ContainerStatus> container,
         Optional<CheckStatus> check,
-        @Requires("executors") Optional<ExecutorReport> executor) {
+        @Requires("executors") Optional<ExecutorReport> executor,
+        @Compatible("Only adds detail to 'healthy'.") List<HealthResult> healthResults) {
     public TaskStatus {
         // What was written before statuses told of containers and checks leaves them out, and a codec then gives null.
         container = container == null ? Optional.empty() : container;
         check = check == null ? Optional.empty() : check;
         executor = executor == null ? Optional.empty() : executor;
+        healthResults = healthResults == null ? List.of() : List.copyOf(healthResults);
+    }
+
+    /** Creates a status without the results of single health checks. */
+    public TaskStatus(
+            TaskId taskId,
+            TaskState state,
+            StatusSource source,
+            Optional<StatusReason> reason,
+            String message,
+            Optional<AgentId> agentId,
+            Instant timestamp,
+            Optional<StatusUuid> uuid,
+            Optional<Boolean> healthy,
+            Optional<ExitStatus> exit,
+            Optional<ContainerStatus> container,
+            Optional<CheckStatus> check,
+            Optional<ExecutorReport> executor) {
+        this(
+                taskId, state, source, reason, message, agentId, timestamp, uuid, healthy, exit, container, check,
+                executor, List.of());
     }
 
     /** Creates the status of a command task. */
@@ -108,14 +133,34 @@ public record TaskStatus(
                 exit,
                 container,
                 check,
-                executor);
+                executor,
+                healthResults);
     }
 
     /** Returns this status with another report of its custom executor. */
     public TaskStatus withExecutor(Optional<ExecutorReport> report) {
         return new TaskStatus(
+                taskId,
+                state,
+                source,
+                reason,
+                message,
+                agentId,
+                timestamp,
+                uuid,
+                healthy,
+                exit,
+                container,
+                check,
+                report,
+                healthResults);
+    }
+
+    /** Returns this status with the results of its task's health checks. */
+    public TaskStatus withHealthResults(List<HealthResult> results) {
+        return new TaskStatus(
                 taskId, state, source, reason, message, agentId, timestamp, uuid, healthy, exit, container, check,
-                report);
+                executor, results);
     }
 
     /** Returns whether an agent drain terminated the task or prevented its launch. This is not a task failure. */

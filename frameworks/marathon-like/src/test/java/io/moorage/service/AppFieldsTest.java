@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.HealthResult;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.Role;
 import io.moorage.api.StatusSource;
@@ -16,6 +17,7 @@ import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,35 @@ class AppFieldsTest {
                 .containsExactly(new HealthCheck.Http("http", 31001, "/up"), new HealthCheck.Tcp(31002));
         host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
         assertThat(host.get("/v2/apps/*/tasks").findValuesAsText("alive")).containsExactly("true", "true");
+    }
+
+    @Test
+    void shouldShowWhichHealthCheckFails() {
+        var task = launch("'healthChecks':[{'path':'/good'},{'path':'/bad'}]");
+        var passing = HealthResult.of(false).afterSuccess(Instant.EPOCH);
+
+        host.send(new TaskStatus(
+                        task.taskId(),
+                        TaskState.TASK_RUNNING,
+                        StatusSource.AGENT,
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        host.now(),
+                        Optional.empty(),
+                        Optional.of(false),
+                        Optional.empty())
+                .withHealthResults(List.of(passing, passing.afterFailure(host.now(), "status 500"))));
+        host.restart();
+
+        var results = host.get("/v2/tasks").at("/tasks/0/healthCheckResults");
+        assertThat(results.findValuesAsText("alive")).containsExactly("true", "false");
+        assertThat(results.findValuesAsText("consecutiveFailures")).containsExactly("0", "1");
+        assertThat(results.findValuesAsText("lastFailureCause")).containsExactly("status 500");
+        assertThat(results.findValuesAsText("firstSuccess")).containsOnly("1970-01-01T00:00:00.000Z");
+        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).contains("health check (HTTP /bad).");
+        host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
+        assertThat(host.get("/v2/tasks").findValuesAsText("alive")).containsExactly("true", "true");
     }
 
     @Test

@@ -51,7 +51,8 @@ class RolloutTest extends DeploymentScenario {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new CheckStatus.Http(Optional.of(status)))));
+                Optional.of(new CheckStatus.Http(
+                        Optional.of(status), Optional.of(new CheckStatus.Body("text/plain", "migrating"))))));
     }
 
     @Test
@@ -63,10 +64,11 @@ class RolloutTest extends DeploymentScenario {
         tasks("v2").forEach(task -> respond(task, 200));
         host.restart();
         assertThat(tasks("v1")).hasSize(3);
-        assertThat(host.get("/v2/deployments")
-                        .at("/0/currentActions/0/readinessCheckResults/0/lastResponse/status")
-                        .asInt())
-                .isEqualTo(200);
+        assertThat(host.get("/v2/deployments").at("/0/currentActions/0/readinessCheckResults/0/lastResponse"))
+                .hasToString("{\"status\":200,\"contentType\":\"text/plain\",\"body\":\"migrating\"}");
+        assertThat(host.live().stream().flatMap(task -> task.info().check().stream()))
+                .isNotEmpty()
+                .allMatch(check -> check.reportBodyUntil().equals(List.of(204)));
         assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).contains("(HTTP /up): status 200");
 
         respond(tasks("v2").getFirst(), 204);

@@ -28,6 +28,7 @@ import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
@@ -229,8 +230,8 @@ public final class Agent implements AutoCloseable {
     private void begin(String bootId, RuntimeReports runtimes, Optional<AgentPlugins> plugins) throws IOException {
         health.begin(new HealthWatch.Listener() {
             @Override
-            public void on(ContainerId id, boolean healthy, boolean kill, String message) {
-                offer(new AgentInput.HealthChanged(id, healthy, kill, message));
+            public void on(ContainerId id, boolean healthy, boolean kill, String message, List<HealthResult> results) {
+                offer(new AgentInput.HealthChanged(id, healthy, kill, message, results));
             }
 
             @Override

@@ -2,7 +2,9 @@ package io.moorage.agent.daemon;
 
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
+import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs the health checks of containers, and the checks that are only told. Called from the agent's loop; must not block; every order may come twice. */
@@ -14,7 +16,7 @@ public interface HealthWatch extends AutoCloseable {
          *
          * @param kill whether the task is to be ended for it
          */
-        void on(ContainerId containerId, boolean healthy, boolean kill, String message);
+        void on(ContainerId containerId, boolean healthy, boolean kill, String message, List<HealthResult> results);
 
         /** A check found this; whether it is news is not asked. */
         void found(ContainerId containerId, CheckStatus status);

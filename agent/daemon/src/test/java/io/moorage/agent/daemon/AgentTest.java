@@ -14,6 +14,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.HealthResult;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskId;
@@ -358,7 +359,7 @@ class AgentTest {
             var id = checks.watched.take();
             checks.heard().found(id, new CheckStatus.Http(Optional.of(204)));
             var found = acknowledged(TaskState.TASK_RUNNING);
-            checks.heard().on(id, false, true, "Connection refused.");
+            checks.heard().on(id, false, true, "Connection refused.", List.of(HealthResult.of(false)));
             var killed = acknowledged(TaskState.TASK_KILLED);
 
             // then

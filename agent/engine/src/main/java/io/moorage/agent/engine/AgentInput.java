@@ -4,6 +4,7 @@ import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
+import io.moorage.api.HealthResult;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -40,8 +41,13 @@ public sealed interface AgentInput {
      *
      * @param kill whether the task is to be ended for it
      */
-    record HealthChanged(ContainerId containerId, boolean healthy, boolean kill, String message)
-            implements AgentInput {}
+    record HealthChanged(
+            ContainerId containerId, boolean healthy, boolean kill, String message, List<HealthResult> results)
+            implements AgentInput {
+        public HealthChanged(ContainerId containerId, boolean healthy, boolean kill, String message) {
+            this(containerId, healthy, kill, message, List.of());
+        }
+    }
 
     /** The check of a container found this, new or not. */
     record Checked(ContainerId containerId, CheckStatus status) implements AgentInput {}

@@ -8,7 +8,8 @@ import java.util.Optional;
 record CheckResults(Streams streams, Session session, ExecutorLifecycle lifecycle) {
     void health(Turn turn, AgentInput.HealthChanged changed) {
         running(turn, changed.containerId()).ifPresent(held -> {
-            streams.queue(turn, session, held, Statuses.health(turn, held, changed.healthy(), changed.message()));
+            var status = Statuses.health(turn, held, changed.healthy(), changed.message());
+            streams.queue(turn, session, held, status.withHealthResults(changed.results()));
             if (changed.kill()) {
                 lifecycle.stop(turn, changed.containerId(), Optional.empty());
             }

@@ -1,5 +1,7 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.CheckInfo;
+import io.moorage.api.CheckStatus;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.TaskInfo;
@@ -44,11 +46,16 @@ final class ListWeight {
                 + task.healthChecks().stream()
                         .mapToLong(check -> bytes(check.toString()))
                         .sum()
-                + task.check().map(check -> bytes(check.toString())).orElse(0L);
+                + task.check().map(ListWeight::bytes).orElse(0L);
     }
 
     static long of(ExecutorInfo executor) {
         return FIXED + bytes(executor.toString()) * 2 + executor.data().length();
+    }
+
+    /** A byte of a reported body that is not UTF-8 becomes three. */
+    private static long bytes(CheckInfo check) {
+        return bytes(check.toString()) + (check.reportBodyUntil().isEmpty() ? 0 : 3L * CheckStatus.Body.BYTES_MAX);
     }
 
     private static long bytes(CommandInfo command) {

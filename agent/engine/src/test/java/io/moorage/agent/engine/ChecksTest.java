@@ -9,6 +9,7 @@ import io.moorage.api.CheckInfo;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.HealthResult;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
@@ -31,6 +32,16 @@ class ChecksTest {
         var second = Duration.ofSeconds(1);
         var check = new CheckInfo(new HealthCheck.Http("http", 80, "/"), second, second, second);
         harness.launch(checked(task("t")).with(Optional.empty(), Optional.of(check)));
+    }
+
+    @Test
+    void shouldReportTheResultOfEachHealthCheck() {
+        var results = List.of(HealthResult.of(true), HealthResult.of(false));
+        harness.started("t");
+
+        harness.handle(new AgentInput.HealthChanged(harness.container("t"), false, false, "", results));
+
+        assertThat(harness.held("t").pending().getLast().healthResults()).isEqualTo(results);
     }
 
     @Test

@@ -21,10 +21,12 @@ final class ProbedHealth implements HealthWatch {
         listener.ifPresent(told -> tell(told, report));
     }
 
-    private static void tell(Listener told, HealthReport report) {
+    private void tell(Listener told, HealthReport report) {
+        var results = checker.results(report.containerId());
         switch (report) {
-            case HealthReport.Healthy healthy -> told.on(healthy.containerId(), true, false, "");
-            case HealthReport.Unhealthy sick -> told.on(sick.containerId(), false, sick.kill(), sick.sentence());
+            case HealthReport.Healthy healthy -> told.on(healthy.containerId(), true, false, "", results);
+            case HealthReport.Unhealthy sick ->
+                told.on(sick.containerId(), false, sick.kill(), sick.sentence(), results);
             case HealthReport.Found found -> told.found(found.containerId(), found.status());
         }
     }

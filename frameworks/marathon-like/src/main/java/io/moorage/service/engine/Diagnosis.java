@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Names the checks that an app's instances fail, and the likely cause of a stalled deployment. */
@@ -35,7 +36,10 @@ final class Diagnosis {
                 .filter(one -> one.checked() && !one.healthy().orElse(false))
                 .count();
         if (unhealthy > 0) {
-            var checks = app.definition().healthChecks().stream()
+            var defined = app.definition().healthChecks();
+            var checks = IntStream.range(0, defined.size())
+                    .filter(index -> running.stream().anyMatch(one -> mayFail(one, index)))
+                    .mapToObj(defined::get)
                     .map(check -> " (" + describe(check) + ")")
                     .collect(Collectors.joining(" or"));
             sentences.add("%s not passing the health check%s.".formatted(Explanation.instancesAre(unhealthy), checks));
@@ -58,6 +62,11 @@ final class Diagnosis {
                                         .map(status -> "status " + status)
                                         .orElse("no response"))));
         return sentences;
+    }
+
+    private static boolean mayFail(Instance instance, int check) {
+        var results = instance.details().healthResults();
+        return check >= results.size() || !results.get(check).alive();
     }
 
     private static String describe(HealthCheckDefinition check) {

@@ -3,10 +3,12 @@ package io.moorage.service.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.CheckStatus;
+import io.moorage.api.HealthResult;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.HealthResultJson;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.state.StoredJson;
 import io.moorage.workload.volume.VolumeBinding;
@@ -22,10 +24,14 @@ import java.util.stream.Stream;
  * @param containers those of a pod, in the order of its definition; empty for an app
  * @param checkResult the last result of an app's {@code check}, in Marathon's JSON
  * @param bindingId the {@link VolumeBinding#id} of a resident instance
+ * @param healthResults the last reported state of each health check of an app
  */
 public record InstanceDetails(
-        List<ContainerState> containers, Optional<JsonNode> checkResult, Optional<String> bindingId) {
-    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty(), Optional.empty());
+        List<ContainerState> containers,
+        Optional<JsonNode> checkResult,
+        Optional<String> bindingId,
+        List<HealthResult> healthResults) {
+    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty(), Optional.empty(), List.of());
 
     public InstanceDetails {
         containers = List.copyOf(containers);
@@ -44,31 +50,37 @@ public record InstanceDetails(
                                         now))
                                 .toList(),
                         Optional.empty(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        List.of()))
                 .orElse(NONE);
     }
 
     InstanceDetails withStatus(int container, TaskStatus status) {
         var changed = new ArrayList<>(containers);
         changed.set(container, containers.get(container).after(status));
-        return new InstanceDetails(changed, checkResult, bindingId);
+        return new InstanceDetails(changed, checkResult, bindingId, healthResults);
     }
 
     InstanceDetails withCheck(CheckStatus status) {
         var json = JsonText.object();
         switch (status) {
-            case CheckStatus.Http(var code) ->
-                code.ifPresent(value -> json.putObject("http").put("statusCode", value));
+            case CheckStatus.Http http ->
+                http.statusCode().ifPresent(value -> json.putObject("http").put("statusCode", value));
             case CheckStatus.Tcp(var succeeded) ->
                 succeeded.ifPresent(value -> json.putObject("tcp").put("succeeded", value));
             case CheckStatus.Command(var code) ->
                 code.ifPresent(value -> json.putObject("command").put("exitCode", value));
         }
-        return new InstanceDetails(containers, json.isEmpty() ? Optional.empty() : Optional.of(json), bindingId);
+        return new InstanceDetails(
+                containers, json.isEmpty() ? Optional.empty() : Optional.of(json), bindingId, healthResults);
+    }
+
+    InstanceDetails withHealth(List<HealthResult> results) {
+        return new InstanceDetails(containers, checkResult, bindingId, results);
     }
 
     InstanceDetails boundTo(VolumeBinding binding) {
-        return new InstanceDetails(containers, checkResult, Optional.of(binding.id()));
+        return new InstanceDetails(containers, checkResult, Optional.of(binding.id()), healthResults);
     }
 
     Stream<ContainerState> live() {
@@ -90,6 +102,8 @@ public record InstanceDetails(
     }
 
     void write(ObjectNode instance) {
+        healthResults.forEach(result -> HealthResultJson.write(
+                instance.withArrayProperty("healthResults").addObject(), result));
         bindingId.ifPresent(id -> instance.put("bindingId", id));
         checkResult.ifPresent(result -> instance.set("checkResult", result));
         for (var container : containers) {
@@ -117,7 +131,11 @@ public record InstanceDetails(
                                 StoredJson.time(json, "since")))
                         .toList(),
                 Optional.ofNullable(instance.get("checkResult")),
-                Optional.ofNullable(instance.get("bindingId")).map(JsonNode::asText));
+                Optional.ofNullable(instance.get("bindingId")).map(JsonNode::asText),
+                instance.path("healthResults")
+                        .valueStream()
+                        .map(HealthResultJson::read)
+                        .toList());
         return details.equals(NONE) ? NONE : details;
     }
 }

@@ -29,6 +29,11 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (reached.works() && !instance.works()) {
             reached = reached.withServing(reached.serving().working(turn.now()));
         }
+        // A new verdict without results, as from reconciliation, outdates the stored results.
+        if (!instance.isPod()
+                && (!status.healthResults().isEmpty() || !reached.healthy().equals(instance.healthy()))) {
+            reached = reached.withDetails(reached.details().withHealth(status.healthResults()));
+        }
         if (status.check().isPresent()
                 && state.app(instance.appId())
                         .flatMap(app -> app.definition().options().check())

@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param awaitedStatuses the responses that pass the readiness check; empty once it has passed, or without a check
  * @param lastStatus the latest response to the readiness check
+ * @param lastBody the body of that response, with {@code preserveLastResponse}
  * @param workingSince when the instance last began to work
  * @param stopping whether the instance has left discovery in order to be killed; never undone
  * @param killAt the earliest time of the kill, until the kill is sent
@@ -23,6 +24,7 @@ import java.util.Optional;
 public record Serving(
         List<Integer> awaitedStatuses,
         Optional<Integer> lastStatus,
+        Optional<CheckStatus.Body> lastBody,
         Optional<Instant> workingSince,
         int shutdownDelaySeconds,
         boolean stopping,
@@ -36,6 +38,7 @@ public record Serving(
         var rollout = app.lifecycle().rollout();
         return new Serving(
                 rollout.readiness().map(ReadinessCheck::readyStatuses).orElse(List.of()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 rollout.shutdownDelaySeconds(),
@@ -52,12 +55,13 @@ public record Serving(
     }
 
     Serving checked(Optional<CheckStatus> result) {
-        if (ready() || !(result.orElse(null) instanceof CheckStatus.Http(var status))) {
+        if (ready() || !(result.orElse(null) instanceof CheckStatus.Http(var status, var body))) {
             return this;
         }
         return new Serving(
                 status.filter(awaitedStatuses::contains).isPresent() ? List.of() : awaitedStatuses,
                 status,
+                body,
                 workingSince,
                 shutdownDelaySeconds,
                 stopping,
@@ -65,11 +69,13 @@ public record Serving(
     }
 
     Serving working(Instant since) {
-        return new Serving(awaitedStatuses, lastStatus, Optional.of(since), shutdownDelaySeconds, stopping, killAt);
+        return new Serving(
+                awaitedStatuses, lastStatus, lastBody, Optional.of(since), shutdownDelaySeconds, stopping, killAt);
     }
 
     Serving stopped(Optional<Instant> pendingKill) {
-        return new Serving(awaitedStatuses, lastStatus, workingSince, shutdownDelaySeconds, true, pendingKill);
+        return new Serving(
+                awaitedStatuses, lastStatus, lastBody, workingSince, shutdownDelaySeconds, true, pendingKill);
     }
 
     void write(ObjectNode json) {
@@ -77,6 +83,8 @@ public record Serving(
         awaitedStatuses.forEach(
                 status -> json.withArrayProperty("awaitedStatuses").add(status));
         lastStatus.ifPresent(status -> json.put("lastStatus", status));
+        lastBody.ifPresent(
+                body -> json.put("lastContentType", body.contentType()).put("lastBody", body.text()));
         workingSince.ifPresent(at -> StoredJson.time(json, "workingSince", at));
         killAt.ifPresent(at -> StoredJson.time(json, "killAt", at));
         if (shutdownDelaySeconds != 0) {
@@ -91,6 +99,9 @@ public record Serving(
                         .map(JsonNode::intValue)
                         .toList(),
                 json.optional("lastStatus").map(JsonNode::intValue),
+                json.optional("lastBody")
+                        .map(text -> new CheckStatus.Body(
+                                json.path("lastContentType").asText(), text.asText())),
                 StoredJson.optionalTime(json, "workingSince"),
                 json.path("shutdownDelaySeconds").intValue(),
                 json.get("stopping").booleanValue(),

@@ -2,6 +2,7 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.CheckStatus;
 import io.moorage.service.engine.Deployment;
 import io.moorage.service.engine.Deployment.Step;
 import io.moorage.service.engine.ServiceEngine;
@@ -56,13 +57,14 @@ public final class DeploymentJson {
                         .put("name", check.get().name())
                         .put("taskId", instance.taskId().value())
                         .put("ready", instance.serving().ready());
+                var body = instance.serving().lastBody().orElse(new CheckStatus.Body("", ""));
                 instance.serving()
                         .lastStatus()
                         .filter(status -> check.get().preserveLastResponse())
                         .ifPresent(status -> result.putObject("lastResponse")
                                 .put("status", status)
-                                .put("contentType", "")
-                                .put("body", ""));
+                                .put("contentType", body.contentType())
+                                .put("body", body.text()));
             }
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
+import io.moorage.service.model.HealthResultJson;
 import io.moorage.service.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.volume.VolumeBinding;
@@ -37,16 +38,24 @@ public final class TaskJson {
         var local = json.putArray("localVolumes");
         instance.details().bindingId().ifPresent(id -> app.ifPresent(owner -> localVolumes(local, id, owner)));
         if (instance.checked()) {
-            var results = json.putArray("healthCheckResults");
-            // Load balancers expect one result per check. The agent reports one verdict for all of them.
-            int checks = Math.max(
-                    1, app.map(a -> a.definition().healthChecks().size()).orElse(1));
-            instance.healthy()
-                    .ifPresent(alive -> results.addAll(Collections.nCopies(
-                            checks, JsonText.object().put("alive", alive).put("instanceId", instance.id()))));
+            healthResults(json.putArray("healthCheckResults"), instance, app);
         }
         instance.details().checkResult().ifPresent(result -> json.set("checkResult", result));
         return json;
+    }
+
+    private static void healthResults(ArrayNode json, Instance instance, Optional<App> app) {
+        for (var result : instance.details().healthResults()) {
+            HealthResultJson.write(json.addObject().put("instanceId", instance.id()), result);
+        }
+        if (json.isEmpty()) {
+            // Custom executors and older agents report one verdict, but load balancers expect a result per check.
+            int checks = Math.max(
+                    1, app.map(a -> a.definition().healthChecks().size()).orElse(1));
+            instance.healthy()
+                    .ifPresent(alive -> json.addAll(Collections.nCopies(
+                            checks, JsonText.object().put("alive", alive).put("instanceId", instance.id()))));
+        }
     }
 
     private static void localVolumes(ArrayNode json, String bindingId, App app) {

@@ -40,7 +40,8 @@ public record ReadinessCheck(
                 new HealthCheck.Http(protocol.name().toLowerCase(Locale.ROOT), ports.get(portIndex(networking)), path),
                 FIRST_ATTEMPT,
                 Duration.ofSeconds(intervalSeconds),
-                Duration.ofSeconds(timeoutSeconds));
+                Duration.ofSeconds(timeoutSeconds),
+                preserveLastResponse ? readyStatuses : List.of());
     }
 
     private int portIndex(Networking networking) {

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.health;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.util.List;
@@ -84,6 +85,13 @@ public final class HealthChecker implements AutoCloseable {
     /** Ends the checks of a container. A probe under way is not waited for, its result not told. */
     public void forget(ContainerId containerId) {
         watches.remove(containerId);
+    }
+
+    /** Returns the state of each health check of a container. It does not change while the listener handles a report. */
+    public List<HealthResult> results(ContainerId containerId) {
+        return watches.getOrDefault(containerId, List.of()).stream()
+                .flatMap(watch -> watch.health().stream())
+                .toList();
     }
 
     private boolean wanted(Watch watch) {

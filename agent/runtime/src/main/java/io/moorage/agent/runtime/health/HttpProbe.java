@@ -12,25 +12,29 @@ import java.util.Optional;
 
 /**
  * Healthy on a status of 200 to 399. By raw sockets, because of what a task's answer must not do to the agent: it is read up to a bound and a
- * deadline, never the body; redirects are followed, but only to this host; certificates are not verified, as in Mesos, for they rarely name 127.0.0.1.
+ * deadline, the body only on request; redirects are followed, but only to this host; certificates are not verified, as in Mesos, for they rarely name 127.0.0.1.
  */
 final class HttpProbe {
     static final int REDIRECTS_MAX = 5;
 
     private final String host;
     private final Deadline deadline;
+    private final boolean readsBody;
 
-    private HttpProbe(String host, Deadline deadline) {
+    private record Response(ResponseHead head, Optional<CheckStatus.Body> body) {}
+
+    private HttpProbe(String host, Deadline deadline, boolean readsBody) {
+        this.readsBody = readsBody;
         this.host = host;
         this.deadline = deadline;
     }
 
-    static ProbeResult run(String host, HealthCheck.Http check, Duration timeout) {
+    static ProbeResult run(String host, HealthCheck.Http check, Duration timeout, boolean readsBody) {
         var path = check.path().startsWith("/") ? check.path() : "/" + check.path();
         var first = "%s://%s:%d%s"
                 .formatted(check.scheme(), host.contains(":") ? "[" + host + "]" : host, check.port(), path);
         try {
-            return new HttpProbe(host, Deadline.in(timeout)).follow(URI.create(first));
+            return new HttpProbe(host, Deadline.in(timeout), readsBody).follow(URI.create(first));
         } catch (IOException | IllegalArgumentException e) {
             return noAnswer("GET %s failed: %s".formatted(first, e.getMessage()));
         }
@@ -39,20 +43,20 @@ final class HttpProbe {
     private ProbeResult follow(URI first) throws IOException {
         var at = first;
         for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
-            var head = get(at);
-            var next = head.redirectsTo(at).filter(this::isHere);
+            var response = get(at);
+            var next = response.head().redirectsTo(at).filter(this::isHere);
             if (next.isEmpty()) {
-                return answered(at, head.status());
+                return answered(at, response.head().status(), response.body());
             }
             at = next.get();
         }
         return noAnswer("GET %s was redirected more than %d times".formatted(first, REDIRECTS_MAX));
     }
 
-    private static ProbeResult answered(URI at, int status) {
+    private static ProbeResult answered(URI at, int status, Optional<CheckStatus.Body> body) {
         boolean healthy = status >= 200 && status < 400;
         return new ProbeResult(
-                new CheckStatus.Http(Optional.of(status)),
+                new CheckStatus.Http(Optional.of(status), body),
                 healthy ? Optional.empty() : Optional.of("GET %s returned status %d".formatted(at, status)));
     }
 
@@ -67,7 +71,7 @@ final class HttpProbe {
                 .isPresent();
     }
 
-    private ResponseHead get(URI at) throws IOException {
+    private Response get(URI at) throws IOException {
         boolean secure = "https".equals(at.getScheme());
         int port = at.getPort() >= 0 ? at.getPort() : secure ? 443 : 80;
         try (var plain = new Socket()) {
@@ -75,7 +79,10 @@ final class HttpProbe {
             deadline.bound(plain);
             try (var socket = secure ? AnyCertificate.layer(plain, host, port) : plain) {
                 socket.getOutputStream().write(request(at, port));
-                return ResponseHead.read(socket, deadline);
+                var head = ResponseHead.read(socket, deadline);
+                return new Response(
+                        head,
+                        readsBody ? Optional.of(new ResponseBody(head, socket, deadline).read()) : Optional.empty());
             }
         }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,9 +12,9 @@ import java.util.regex.Pattern;
 /**
  * The part of an HTTP/1 response before its body, as far as a probe needs it.
  *
- * @param location of a redirect, empty if there is none
+ * @param rest the bytes that were received after the headers, as ISO 8859-1
  */
-record ResponseHead(int status, String location) {
+record ResponseHead(int status, List<String> lines, String rest) {
     static final int BYTES_MAX = 16 * 1024;
     private static final String END = "\r\n\r\n";
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] (\\d{3})( .*)?");
@@ -40,7 +41,7 @@ record ResponseHead(int status, String location) {
     private static Optional<ResponseHead> finalHead(String text) throws IOException {
         int begin = 0;
         for (int end = text.indexOf(END); end >= 0; end = text.indexOf(END, begin)) {
-            var head = parse(text.substring(begin, end));
+            var head = parse(text.substring(begin, end), text.substring(end + END.length()));
             if (head.status() >= 200) {
                 return Optional.of(head);
             }
@@ -49,23 +50,26 @@ record ResponseHead(int status, String location) {
         return Optional.empty();
     }
 
-    static ResponseHead parse(String text) throws IOException {
+    static ResponseHead parse(String text, String rest) throws IOException {
         var lines = text.split("\r\n", -1);
         var status = STATUS_LINE.matcher(lines[0]);
         if (!status.matches()) {
             throw new IOException("the response is not HTTP/1");
         }
-        var location = "";
-        for (var line : lines) {
-            if (line.toLowerCase(Locale.ROOT).startsWith("location:")) {
-                location = line.substring("location:".length()).trim();
-            }
-        }
-        return new ResponseHead(Integer.parseInt(status.group(1)), location);
+        return new ResponseHead(Integer.parseInt(status.group(1)), List.of(lines), rest);
+    }
+
+    /** Returns the last value of a header with a lower-case name, or an empty string. */
+    String header(String name) {
+        return lines.stream()
+                .filter(line -> line.toLowerCase(Locale.ROOT).startsWith(name + ":"))
+                .map(line -> line.substring(name.length() + 1).trim())
+                .reduce("", (earlier, later) -> later);
     }
 
     /** Where a redirect leads, seen from the page that was asked for. */
     Optional<URI> redirectsTo(URI from) {
+        var location = header("location");
         boolean redirect = status == 301 || status == 302 || status == 303 || status == 307 || status == 308;
         return redirect && !location.isEmpty() ? Optional.of(from.resolve(location)) : Optional.empty();
     }

@@ -4,8 +4,10 @@ import io.moorage.api.CheckInfo;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +20,15 @@ final class Watch {
     private volatile @Nullable HealthTally tally;
     private volatile Optional<CheckStatus> found = Optional.empty();
     private volatile boolean over;
+    private volatile HealthResult health;
+    private volatile boolean readsBody;
 
     private Watch(ContainerConfig container, String ip, CheckInfo schedule, @Nullable HealthTally tally) {
         this.container = container;
         this.schedule = schedule;
         this.tally = tally;
+        health = HealthResult.of(passing());
+        readsBody = !schedule.reportBodyUntil().isEmpty();
         host = ip.isEmpty() || mapped(container, schedule.probe()) ? "127.0.0.1" : ip;
     }
 
@@ -68,7 +74,7 @@ final class Watch {
     ProbeResult probe(CommandProbes commands) {
         var timeout = schedule.timeout();
         return switch (schedule.probe()) {
-            case HealthCheck.Http http -> HttpProbe.run(host, http, timeout);
+            case HealthCheck.Http http -> HttpProbe.run(host, http, timeout, readsBody);
             case HealthCheck.Tcp tcp -> TcpProbe.run(host, tcp.port(), timeout);
             case HealthCheck.Command command -> commands.run(container, command.command(), timeout);
         };
@@ -78,12 +84,23 @@ final class Watch {
     Optional<HealthReport> observe(ProbeResult result) {
         var before = tally;
         if (before == null) {
+            if (result.found() instanceof CheckStatus.Http http
+                    && http.statusCode()
+                            .filter(schedule.reportBodyUntil()::contains)
+                            .isPresent()) {
+                readsBody = false;
+            }
             boolean news = !found.equals(Optional.of(result.found()));
             found = Optional.of(result.found());
             return news ? Optional.of(new HealthReport.Found(id(), result.found())) : Optional.empty();
         }
         var step = before.observe(result.works(), Duration.ofNanos(System.nanoTime() - startedNanos));
         tally = step.next();
+        if (result.works()) {
+            health = health.afterSuccess(Instant.now());
+        } else if (step.verdict() != HealthTally.Verdict.NOTHING) {
+            health = health.afterFailure(Instant.now(), result.problem().orElse(""));
+        }
         over = step.verdict() == HealthTally.Verdict.KILL;
         return switch (step.verdict()) {
             case NOTHING -> Optional.empty();
@@ -101,5 +118,10 @@ final class Watch {
     boolean passing() {
         var now = tally;
         return now == null || (now.everHealthy() && now.consecutiveFailures() == 0);
+    }
+
+    /** Returns the state of a health check; empty for a general check. */
+    Optional<HealthResult> health() {
+        return tally == null ? Optional.empty() : Optional.of(health);
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.contract.Await;
 import io.moorage.api.AgentId;
@@ -18,7 +19,9 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,11 +29,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -267,6 +272,11 @@ class HealthCheckerTest {
             assertThat(failure).isInstanceOf(HealthReport.Unhealthy.class);
             failures += failure.toString().contains("status 2") ? 1 : 0;
         }
+        var results = checker.results(first.containerId());
+        assertThat(results.getFirst().lastFailure()).isEmpty();
+        assertThat(results.getLast().alive()).isFalse();
+        assertThat(results.getLast().consecutiveFailures()).isGreaterThanOrEqualTo(3);
+        assertThat(results.getLast().lastFailureCause()).endsWith("status 2");
         Files.createFile(sandbox.resolve("second"));
         var report = next();
         while (report instanceof HealthReport.Unhealthy) {
@@ -275,6 +285,48 @@ class HealthCheckerTest {
 
         // then
         assertThat(report).isEqualTo(new HealthReport.Healthy(first.containerId()));
+    }
+
+    @Test
+    void shouldReportBodiesOfAnyFramingUntilTheAwaitedStatus() throws Exception {
+        var random = new Random(1);
+        var bodies = IntStream.range(0, 12)
+                .mapToObj(i -> "é".repeat(i) + "x".repeat(random.nextInt(4000)))
+                .toList();
+        var requests = new AtomicInteger();
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            int i = requests.getAndIncrement();
+            var bytes = bodies.get(i % bodies.size()).getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "text/plain");
+            exchange.sendResponseHeaders(i < bodies.size() - 1 ? 503 : 200, i % 2 == 0 ? bytes.length : 0);
+            try (var out = exchange.getResponseBody()) {
+                int split = random.nextInt(bytes.length);
+                out.write(bytes, 0, split);
+                out.flush();
+                out.write(bytes, split, bytes.length - split);
+            }
+        });
+        server.start();
+        try {
+            var probe = new HealthCheck.Http("http", server.getAddress().getPort(), "/");
+            var check = new CheckInfo(probe, Duration.ZERO, SOON, LATE, List.of(200));
+            checker.watch(
+                    container(TaskInfo.builder(new TaskId("t"), new AgentId("a"))
+                            .build()
+                            .with(Optional.empty(), Optional.of(check))),
+                    "");
+
+            for (int i = 0; i < bodies.size(); i++) {
+                var kept = bodies.get(i).substring(0, Math.min(bodies.get(i).length(), CheckStatus.Body.BYTES_MAX - i));
+                assertThat(next())
+                        .extracting("status.body")
+                        .isEqualTo(Optional.of(new CheckStatus.Body("text/plain", kept)));
+            }
+            assertThat(next()).extracting("status").isEqualTo(new CheckStatus.Http(Optional.of(200)));
+        } finally {
+            server.stop(0);
+        }
     }
 
     private static ContainerInfo bridged(int hostPort, int containerPort) {

@@ -165,7 +165,7 @@ class HttpProbeTest {
     }
 
     private ProbeResult probe(String path, Duration timeout) {
-        return HttpProbe.run("127.0.0.1", new HealthCheck.Http("http", server.getLocalPort(), path), timeout);
+        return HttpProbe.run("127.0.0.1", new HealthCheck.Http("http", server.getLocalPort(), path), timeout, false);
     }
 
     private void answer(String... answers) {
