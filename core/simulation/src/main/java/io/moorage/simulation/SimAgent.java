@@ -47,6 +47,7 @@ public final class SimAgent implements SimLink.End {
     private AgentInfo info;
     private final SimHost host;
     private final SimSecrets secrets;
+    private final SimTaskFiles files;
     private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
     private final CompletionInvariant completion;
     private SimLog<JournalRecord> journal = new SimLog<>();
@@ -74,7 +75,8 @@ public final class SimAgent implements SimLink.End {
         this.name = info.hostname();
         this.info = info;
         this.host = new SimHost(world, name, behaviour);
-        secrets = new SimSecrets(world, this::launch);
+        files = new SimTaskFiles(world, host, this::launch);
+        secrets = new SimSecrets(world, files::launch);
         completion = new CompletionInvariant(world, this);
     }
 
@@ -192,6 +194,7 @@ public final class SimAgent implements SimLink.End {
         wakeAt = Optional.empty();
         host.abandon();
         secrets.stop();
+        files.stop();
         executors.values().forEach(SimExecutor::disconnect);
         for (var link : links.values()) {
             link.closeAgentSide();
@@ -202,6 +205,7 @@ public final class SimAgent implements SimLink.End {
     /** As production does: who is not taken tries again less and less often. */
     private void dial() {
         secrets.disconnected();
+        files.disconnected();
         int mine = life;
         var wait = world.between(pause.dividedBy(2), pause);
         pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
@@ -228,6 +232,7 @@ public final class SimAgent implements SimLink.End {
                 Epoch epoch = frame.epoch().orElseThrow(() -> world.broken("A master's frame has no epoch."));
                 pause = toAgent instanceof ToAgent.Registered ? PAUSE_MIN : pause;
                 secrets.received(link, toAgent);
+                files.received(link, toAgent);
                 handle(new AgentInput.FromMaster(link.id(), epoch, toAgent));
             } else {
                 throw world.broken("An agent received an unexpected message: " + message);
@@ -388,7 +393,7 @@ public final class SimAgent implements SimLink.End {
     }
 
     private void signal(ContainerId id, int signal) {
-        if (secrets.cancel(id)) {
+        if (secrets.cancel(id) || files.cancel(id)) {
             host.tell(new ContainerEvent.Exited(id, new ExitStatus.Signalled(signal), ""));
         } else {
             host.signal(id, signal);

@@ -3,6 +3,7 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.InputAccess;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
@@ -31,6 +32,7 @@ final class SimAgentLinks implements SimLink.End {
     private final Supplier<Optional<ClusterState>> state;
     private final Map<Long, SimLink> links = new HashMap<>();
     private final Map<Long, AgentId> agents = new HashMap<>();
+    private final SimInputRelay inputs = new SimInputRelay(this::sendTo);
 
     /**
      * @param bugs seeded later, maybe
@@ -70,6 +72,14 @@ final class SimAgentLinks implements SimLink.End {
         if (link != null && !untold) {
             link.sendToAgent(epoch, message);
         }
+    }
+
+    private void sendTo(AgentId agentId, ToAgent message) {
+        agents.entrySet().stream()
+                .filter(bound -> bound.getValue().equals(agentId))
+                .mapToLong(Map.Entry::getKey)
+                .max()
+                .ifPresent(session -> send(leading.get().orElseThrow(), session, message));
     }
 
     /** The link may have closed while the agent's admission was being committed. */
@@ -132,9 +142,10 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.Pong pong -> {}
             case ToMaster.UsageReport report ->
                 world.reach(agentId == null ? "usage report ignored" : "usage report accepted");
-            case ToMaster.FileContent content -> {}
+            case ToMaster.FileContent content -> inputs.received(content);
 
-            case ToMaster.ReadInput request -> {}
+            case ToMaster.ReadInput request ->
+                state.get().ifPresent(current -> inputs.read(new InputAccess(current, registered(agentId), request)));
             case ToMaster.ResolveSecrets request ->
                 state.get()
                         .ifPresent(current -> send(

@@ -2,12 +2,14 @@ package io.moorage.simulation;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ public final class SimHost {
     private final Function<TaskInfo, Optional<Ending>> behaviour;
     private final Map<String, Kept> processes = new TreeMap<>();
     private List<ContainerConfig> running = List.of();
+    private final Set<TaskId> outputs = new HashSet<>();
     private boolean changed;
     private Set<String> volumes = new TreeSet<>();
     private Optional<ContainerListener> listener = Optional.empty();
@@ -132,6 +135,15 @@ public final class SimHost {
         launchFailure = failure;
     }
 
+    boolean hasOutputs(TaskId taskId) {
+        return outputs.contains(taskId);
+    }
+
+    /** Deletes the archived outputs of all tasks, as garbage collection of their sandboxes does. */
+    public void deleteOutputs() {
+        outputs.clear();
+    }
+
     void launch(ContainerConfig config) {
         var id = config.containerId().value();
         if (processes.containsKey(id)) {
@@ -175,6 +187,11 @@ public final class SimHost {
         var id = process.config.containerId();
         if (process.running() && processes.get(id.value()) == process) {
             changed = true;
+            process.config
+                    .task()
+                    .files()
+                    .filter(files -> !files.outputs().isEmpty())
+                    .ifPresent(files -> outputs.add(process.config.task().taskId()));
             process.exit = Optional.of(process.statusLost ? new ExitStatus.Unknown() : exit);
             world.trace("host %s: container %s ended with %s", name, id.value(), process.exit.get());
             tell(new ContainerEvent.Exited(id, process.exit.get(), ""));

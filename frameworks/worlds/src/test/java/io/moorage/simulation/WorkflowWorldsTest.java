@@ -92,6 +92,34 @@ class WorkflowWorldsTest {
         assertThat(busy(cluster)).hasSize(1).doesNotContain(first);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRelayAnInputAfterAFailoverOrRerunItsStepIfItWasDeleted(boolean deleted) {
+        var cluster = cluster(1).boot();
+        var source = cluster.agents().getFirst();
+        submit(cluster, """
+    {"id":"w","cpus":0.5,"mem":32,"command":"exit 0 10","steps":[
+      {"name":"build","outputs":["bin"],"constraints":[["hostname","IS","%1$s"]]},
+      {"name":"wait","after":["build"],"constraints":[["hostname","UNLIKE","%1$s"]]},
+      {"name":"use","after":["build","wait"],"constraints":[["hostname","UNLIKE","%1$s"]]}]}""".formatted(source.name()));
+        var reached = cluster.world().reached();
+        cluster.runUntil("the second step starts", Duration.ofMinutes(2), () -> reached.containsKey("input relayed"));
+
+        source.kill();
+        cluster.run(Duration.ofSeconds(30));
+        assertThat(busy(cluster)).isEmpty();
+        cluster.master().losePower();
+        if (deleted) {
+            source.host().deleteOutputs();
+        }
+        cluster.heal();
+        cluster.run(Duration.ofMinutes(3));
+
+        assertThat(get(cluster, "w")).contains("\"w\",\"state\":\"succeeded\"");
+        assertThat(reached).containsEntry("input relayed", 2L);
+        assertThat(reached.containsKey("remote input lost")).isEqualTo(deleted);
+    }
+
     @Test
     void shouldEnforceTheTimeLimitWithoutAMaster() {
         var cluster = cluster(1).boot();
