@@ -15,6 +15,7 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
 import io.moorage.service.events.EventBus;
 import io.moorage.service.http.Api;
+import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
@@ -43,8 +44,10 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     private final Autoscaler autoscaler;
     private final PodKind pods;
     private final EventBus events;
+    private final Optional<DefaultNetwork> defaultNetwork;
 
-    ServiceScheduler(Start start, FrameworkInfo framework) {
+    ServiceScheduler(Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork) {
+        this.defaultNetwork = defaultNetwork;
         var stored = new TreeMap<>(start.state());
         stored.remove(EventBus.STATE_KEY);
         var proxies = take(stored, Discovery.KEY);
@@ -98,7 +101,10 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
         if (path.startsWith("/v2/autoscale/")) {
             return autoscaler.handle(turn, Call.of(request).from(2));
         }
-        return (KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api).handle(turn, request);
+        return (KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api)
+                .handle(
+                        turn,
+                        defaultNetwork.map(network -> network.applyTo(request)).orElse(request));
     }
 
     @Override

@@ -11,17 +11,34 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.settings.Configurable;
+import io.moorage.api.settings.Setting;
+import io.moorage.api.settings.Settings;
 import io.moorage.service.http.Api;
+import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
 import io.moorage.workload.TurnScheduler;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.pf4j.Extension;
 
 /** The extension by which the host finds this framework. */
 @Extension
-public final class ServiceSchedulerFactory implements SchedulerFactory {
+public final class ServiceSchedulerFactory implements SchedulerFactory, Configurable {
+    private Optional<DefaultNetwork> defaultNetwork = Optional.empty();
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(DefaultNetwork.SETTING);
+    }
+
+    @Override
+    public void configure(Settings settings) {
+        defaultNetwork = settings.get(DefaultNetwork.SETTING);
+    }
+
     @Override
     public SchedulerDescription describe() {
         return TurnScheduler.describe("marathon", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
@@ -31,7 +48,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory {
 
     @Override
     public Scheduler create(Start start) {
-        return new ServiceScheduler(start, describe().framework());
+        return new ServiceScheduler(start, describe().framework(), defaultNetwork);
     }
 
     @Override
