@@ -45,8 +45,7 @@ public final class Lists {
     public Lists(Vertx vertx, Sources sources) {
         this.vertx = vertx;
         this.sources = sources;
-        tasks = new SnapshotCache<>(
-                vertx, () -> new TaskSnapshot(taskSource(sources.state.get())), TaskSnapshot::lifetime);
+        tasks = new SnapshotCache<>(vertx, this::loadTasks, TaskSnapshot::lifetime);
     }
 
     public Future<ObjectNode> tasks(Read read) {
@@ -140,6 +139,10 @@ public final class Lists {
                 .cluster(read.viewer)
                 .workloads(workloads, Instant.now())
                 .problems();
+    }
+
+    private TaskSnapshot loadTasks() {
+        return new TaskSnapshot(taskSource(sources.state.get()), tasks.latest());
     }
 
     private TaskSource taskSource(ClusterState state) {

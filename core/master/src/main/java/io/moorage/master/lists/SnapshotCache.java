@@ -3,6 +3,7 @@ package io.moorage.master.lists;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,7 @@ final class SnapshotCache<T> {
     private static final Duration LIFETIME_MIN = Duration.ofMillis(100);
 
     /** How long a request waits for a reload before it takes the previous snapshot. */
-    private static final Duration RELOAD_WAIT = Duration.ofMillis(200);
+    private static final Duration RELOAD_WAIT = Duration.ofMillis(50);
 
     /** How long an expired snapshot is kept for that purpose. */
     private static final Duration RETENTION = Duration.ofSeconds(30);
@@ -52,6 +53,11 @@ final class SnapshotCache<T> {
                 ? loading
                 : loading.copy().completeOnTimeout(previous, RELOAD_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         return Future.fromCompletionStage(result, vertx.getOrCreateContext());
+    }
+
+    /** Returns the retained snapshot, which may have expired. */
+    synchronized Optional<T> latest() {
+        return Optional.ofNullable(latest);
     }
 
     private T load() throws Exception {

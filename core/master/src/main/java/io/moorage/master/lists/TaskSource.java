@@ -8,6 +8,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskStatus;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.WorkloadName;
 import io.moorage.master.history.Chronicle;
@@ -18,7 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads task rows from a state and from the history of the tasks that have left it. */
@@ -50,27 +52,59 @@ final class TaskSource {
         return state;
     }
 
-    void forEach(Consumer<TaskRow> action) {
-        for (var agent : state.agents()) {
-            agent.tasks()
-                    .values()
-                    .forEach(task ->
-                            action.accept(row(history.story(task), agent.info().hostname())));
-        }
+    /** Returns whether an agent's rows would be the same as those of an earlier source. */
+    Predicate<LiveAgent> unchangedSince(TaskSource earlier) {
+        boolean sameOwners = owners.equals(earlier.owners);
+        var killing = state.decided().killIntents().keySet().stream()
+                .flatMap(key -> current(key).stream())
+                .map(LiveTask::agentId)
+                .collect(Collectors.toSet());
+        return agent -> sameOwners && !killing.contains(agent.id()) && earlier.hasSame(agent);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // States share their unchanged agents, and equals would visit every task.
+    private boolean hasSame(LiveAgent agent) {
+        return state.agent(agent.id()).filter(known -> known == agent).isPresent();
+    }
+
+    Stream<TaskRow> on(LiveAgent agent) {
+        return agent.tasks().values().stream()
+                .map(task -> row(story(task), agent.info().hostname()));
+    }
+
+    /** Adds the latest update if the history has not recorded it yet, because the row may be reused for long. */
+    private TaskStory story(LiveTask task) {
+        var story = history.story(task);
+        var missing = task.status()
+                .filter(update ->
+                        update.timestamp().isAfter(story.statuses().getLast().timestamp()));
+        return missing.isEmpty()
+                ? story
+                : new TaskStory(
+                        task.key(),
+                        task.info(),
+                        task.role(),
+                        task.agentId(),
+                        task.latest(),
+                        Stream.concat(story.statuses().stream(), missing.stream())
+                                .toList());
+    }
+
+    /** Returns the ended and unreachable tasks. */
+    Stream<TaskRow> removed() {
         // The history may be a turn ahead of the state, and frameworks may reuse task IDs.
         var listed = new HashSet<TaskKey>();
-        owners.keySet().stream()
+        return owners.keySet().stream()
                 .flatMap(this::past)
                 .filter(task -> current(task.agentId(), task.key()).isEmpty()
                         && current(task.key()).isEmpty()
                         && listed.add(task.key()))
-                .map(this::row)
-                .forEach(action);
+                .map(this::row);
     }
 
     Optional<TaskRow> find(TaskKey key) {
         return current(key)
-                .map(history::story)
+                .map(this::story)
                 .or(() -> past(key.frameworkId())
                         .filter(task -> task.key().equals(key))
                         .findFirst())

@@ -147,8 +147,24 @@ public final class Listing<T> {
         var words = Stream.of(search.toLowerCase(Locale.ROOT).split("\\s+", -1))
                 .distinct()
                 .toList();
-        return row ->
-                words.stream().allMatch(String.join("\n", texts.apply(row)).toLowerCase(Locale.ROOT)::contains);
+        return row -> {
+            var searched = texts.apply(row);
+            for (var word : words) {
+                if (!occurs(word, searched)) {
+                    return false;
+                }
+            }
+            return true;
+        };
+    }
+
+    private static boolean occurs(String word, List<String> texts) {
+        for (var text : texts) {
+            if (text.toLowerCase(Locale.ROOT).contains(word)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Set<String> choices(String name, String text, List<String> allowed) {
