@@ -1,6 +1,6 @@
 /** The columns of the usage page's tables. */
 import type { Column } from '../components';
-import { formatPercent, formatResource } from '../format';
+import { formatNumber, formatPercent } from '../format';
 import type { OversizedRow, UsageName, UsagePrices, UsageReport, UsageRow } from '../schema';
 import { href, useRoute } from '../shell/router';
 
@@ -51,7 +51,7 @@ export function hoursColumns({ totals, prices }: UsageReport, byRole: boolean): 
 }
 
 function Suggestion({ row, name }: { row: OversizedRow; name: 'cpus' | 'mem' }) {
-  const [requested, suggested, peak, mean] = [row.requested, row.suggested, row.peak, row.mean].map((size) => formatResource(name, size[name]));
+  const [requested, suggested, peak, mean] = [row.requested, row.suggested, row.peak, row.mean].map((size) => formatNumber(name === 'mem' ? Math.round(size.mem) : size.cpus));
   return (
     <div class="nowrap">
       {requested} {suggested !== requested && <strong>→ {suggested}</strong>}
@@ -63,9 +63,9 @@ function Suggestion({ row, name }: { row: OversizedRow; name: 'cpus' | 'mem' }) 
 export function oversizedColumns({ prices }: UsageReport): Column<OversizedRow>[] {
   const column = amountColumn<OversizedRow>;
   return [
-    ...nameColumns<OversizedRow>(),
+    ...nameColumns<OversizedRow>().filter(({ id }) => id !== 'kind'),
     { id: 'cpus', title: 'CPUs per task', cell: (row) => <Suggestion row={row} name="cpus" /> },
-    { id: 'mem', title: 'Memory per task', cell: (row) => <Suggestion row={row} name="mem" /> },
+    { id: 'mem', title: 'MiB per task', cell: (row) => <Suggestion row={row} name="mem" /> },
     column('savedCpus', 'Saves CPU-h', (row) => row.saved.cpus),
     column('savedMem', 'Saves GiB-h', (row) => row.saved.mem),
     ...(prices ? [column('savedCost', costTitle('Saves', prices), (row) => row.savedCost)] : []),

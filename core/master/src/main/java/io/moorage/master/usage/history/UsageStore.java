@@ -71,10 +71,17 @@ public final class UsageStore {
         long end = to >= now ? to : Resolution.at(to, now).start(to);
         deletion.readLock().lock();
         try {
-            return reader.apply(Block.disjoint(blocks.stream()
-                    .filter(block -> block.from() >= start
-                            && block.to() <= end
-                            && block.resolution().compareTo(coarsest) <= 0)));
+            while (true) {
+                var selected = Block.disjoint(blocks.stream()
+                        .filter(block -> block.from() >= start
+                                && block.to() <= end
+                                && block.resolution().compareTo(coarsest) <= 0));
+                var result = reader.apply(selected);
+                // If a damaged block was discarded, finer ones may take its place.
+                if (blocks.containsAll(selected)) {
+                    return result;
+                }
+            }
         } finally {
             deletion.readLock().unlock();
         }

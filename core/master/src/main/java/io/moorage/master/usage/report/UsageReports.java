@@ -85,12 +85,15 @@ public final class UsageReports {
 
     private Selection select(Request request, boolean summary, Function<UsageKey, RowName> grouping) {
         var range = request.range();
+        var section = summary
+                ? Optional.of(BlockSection.SUMMARY)
+                : request.filter().workload().map(BlockSection::ofWorkload);
         var sum = store.query(
                 range.from(),
                 range.to(),
                 range.now(),
                 Resolution.DAY,
-                blocks -> summary ? store.sum(blocks, BlockSection.SUMMARY::equals) : sumOfWorkloads(blocks));
+                blocks -> section.isPresent() ? store.sum(blocks, section.get()::equals) : sumOfWorkloads(blocks));
         var rows = new HashMap<RowName, Usage>();
         request.filter()
                 .select(sum.sums(), request.sight())

@@ -84,7 +84,8 @@ class UsageStoreTest {
         bytes[offset] ^= 1;
         Files.write(file, bytes);
 
-        assertThat(counted(0, 100, 100)).isZero();
+        assertThat(counted(0, 100, 100)).isEqualTo(10);
+        assertThat(file).doesNotExist();
         store.compact(millis(110));
 
         assertThat(file).exists();
