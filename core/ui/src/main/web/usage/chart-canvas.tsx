@@ -1,4 +1,4 @@
-/** Draws a chart with uPlot, which is loaded on first use. */
+/** Draws a chart with uPlot. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { lazy } from '../components';
 import { formatTime } from '../format';
+import { ChartCanvas } from './chart-canvas';
 import './chart.css';
 
 export interface Line {
@@ -20,8 +20,6 @@ export interface ChartProps {
   binary?: boolean;
 }
 
-const Canvas = lazy(() => import('./chart-canvas').then((module) => module.ChartCanvas));
-
 /** Lines over time. The legend shows the latest values, or those selected with the pointer or the arrow keys. */
 export function Chart(props: ChartProps) {
   const { title, times, lines, format } = props;
@@ -39,7 +37,7 @@ export function Chart(props: ChartProps) {
         {time !== undefined && <span class="muted">{formatTime(new Date(time * 1000).toISOString())}</span>}
       </figcaption>
       <div class="chart-area">
-        <Canvas {...props} lines={lines.filter(shown)} index={index} onSelect={select} />
+        <ChartCanvas {...props} lines={lines.filter(shown)} index={index} onSelect={select} />
       </div>
       <div class="row chart-legend" aria-live={selected === undefined ? 'off' : 'polite'}>
         {lines.map((line) => {
