@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import io.moorage.master.operator.Gzip;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The user interface as the class path has it: an index, and files whose names change with their content. All of it is read
@@ -25,9 +27,9 @@ final class WebPage {
             "default-src 'self'; base-uri 'none'; object-src 'none'; frame-ancestors 'none'; form-action 'none'";
 
     private final Map<String, Buffer> files;
-    private final Buffer index;
+    private final String index;
 
-    private WebPage(Map<String, Buffer> files, Buffer index) {
+    private WebPage(Map<String, Buffer> files, String index) {
         this.files = files;
         this.index = index;
     }
@@ -45,7 +47,7 @@ final class WebPage {
                     .forEach(name -> read(classes, name).ifPresent(content -> files.put(name, content)));
             var index = Optional.ofNullable(files.remove(INDEX))
                     .orElseThrow(() -> new IllegalStateException("The web UI jar has no index page."));
-            return new WebPage(files, index);
+            return new WebPage(files, index.toString(StandardCharsets.UTF_8));
         });
     }
 
@@ -62,15 +64,17 @@ final class WebPage {
         router.get(FILES_PATH + ":name").handler(this::file);
     }
 
-    /** Asked for anew each time, since it names the files. */
+    /** Never cached, because it names the files. The nonce lets the editor and the terminal add style elements. */
     private void index(RoutingContext context) {
+        var nonce = UUID.randomUUID().toString();
+        var policy = CONTENT_SECURITY_POLICY + "; style-src 'self' 'nonce-" + nonce + "'";
         context.response()
                 .putHeader("content-type", type(INDEX))
                 .putHeader("cache-control", "no-cache")
-                .putHeader("content-security-policy", CONTENT_SECURITY_POLICY)
+                .putHeader("content-security-policy", policy)
                 .putHeader("x-content-type-options", "nosniff")
                 .putHeader("referrer-policy", "no-referrer")
-                .end(index);
+                .end(index.replace("STYLE_NONCE", nonce));
     }
 
     private void file(RoutingContext context) {
@@ -84,8 +88,14 @@ final class WebPage {
             PluginFrame.serve(context, content);
             return;
         }
+        var compressed = files.get(name + ".gz");
+        if (compressed != null && Gzip.wanted(context.request())) {
+            context.response().putHeader("content-encoding", "gzip");
+            content = compressed;
+        }
         context.response()
                 .putHeader("content-type", type(name))
+                .putHeader("vary", "accept-encoding")
                 .putHeader("cache-control", "public, max-age=31536000, immutable")
                 .putHeader("content-security-policy", CONTENT_SECURITY_POLICY)
                 .putHeader("x-content-type-options", "nosniff")
@@ -98,6 +108,8 @@ final class WebPage {
             case "js" -> "text/javascript; charset=utf-8";
             case "css" -> "text/css; charset=utf-8";
             case "svg" -> "image/svg+xml";
+            case "txt" -> "text/plain; charset=utf-8";
+            case "woff2" -> "font/woff2";
             default -> "application/octet-stream";
         };
     }

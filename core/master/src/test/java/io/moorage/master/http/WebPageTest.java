@@ -26,10 +26,11 @@ class WebPageTest {
     @BeforeEach
     void start(@TempDir Path classPath) throws IOException {
         var folder = Files.createDirectories(classPath.resolve("META-INF/resources/moorage-ui"));
-        Files.writeString(folder.resolve("index.html"), "<p>page</p>");
+        Files.writeString(folder.resolve("index.html"), "<link nonce=STYLE_NONCE>");
         Files.writeString(folder.resolve("main-1a2b.js"), "run()");
+        Files.writeString(folder.resolve("main-1a2b.js.gz"), "compressed");
         Files.writeString(folder.resolve("unlisted.txt"), "not for readers");
-        Files.writeString(folder.resolve("files.txt"), "index.html\nmain-1a2b.js\n");
+        Files.writeString(folder.resolve("files.txt"), "index.html\nmain-1a2b.js\nmain-1a2b.js.gz\n");
         var router = Router.router(vertx);
         try (var classes = new URLClassLoader(new URL[] {classPath.toUri().toURL()}, null)) {
             WebPage.load(classes).orElseThrow().mount(router);
@@ -48,12 +49,13 @@ class WebPageTest {
         var answer = get("/");
 
         // then
-        assertThat(answer.body()).isEqualTo("<p>page</p>");
+        assertThat(answer.body()).matches("<link nonce=[0-9a-f-]{36}>").isNotEqualTo(get("/").body());
+        var nonce = answer.body().replaceAll(".*=|>", "");
         assertThat(answer.headers().firstValue("content-type")).hasValue("text/html; charset=utf-8");
         assertThat(answer.headers().firstValue("cache-control")).hasValue("no-cache");
         assertThat(answer.headers().firstValue("content-security-policy").orElseThrow())
                 .startsWith("default-src 'self';")
-                .doesNotContain("unsafe");
+                .endsWith("; style-src 'self' 'nonce-" + nonce + "'").doesNotContain("unsafe");
     }
 
     @Test
@@ -66,6 +68,15 @@ class WebPageTest {
         assertThat(answer.headers().firstValue("content-type")).hasValue("text/javascript; charset=utf-8");
         assertThat(answer.headers().firstValue("cache-control").orElseThrow()).contains("immutable");
         assertThat(answer.headers().firstValue("x-content-type-options")).hasValue("nosniff");
+    }
+
+    @Test
+    void shouldServeTheCompressedCopyToClientsThatAcceptIt() {
+        var answer = get("/moorage/ui/main-1a2b.js", "gzip, br");
+
+        assertThat(answer.body()).isEqualTo("compressed");
+        assertThat(answer.headers().firstValue("content-encoding")).hasValue("gzip");
+        assertThat(answer.headers().firstValue("vary")).hasValue("accept-encoding");
     }
 
     @Test
@@ -84,9 +95,13 @@ class WebPageTest {
     }
 
     private HttpResponse<String> get(String path) {
+        return get(path, "identity");
+    }
+
+    private HttpResponse<String> get(String path, String encodings) {
         try (var client = HttpClient.newHttpClient()) {
             var uri = URI.create("http://127.0.0.1:" + endpoint.port() + path);
-            return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(HttpRequest.newBuilder(uri).header("accept-encoding", encodings).build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
