@@ -22,18 +22,23 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(240)
 abstract class PageTest {
     private static final int ASSERTION_MILLIS = 30_000;
+    private static final int TAB_STOPS_MAX = 150;
+
+    /** Text that must be shown literally. It needs no escaping in JSON or in double quotes of a shell. */
+    static final String MARKUP = "<img src=x onerror='window.struck=1'><script>window.struck=1</script>";
+
     static RunningUp up;
     private static Chromium chromium;
     Page page;
 
-    /** Before all tests of a class, with these more flags of {@code up}. */
-    static void start(List<String> flags) throws IOException {
+    /** Starts the browser, and {@code up} with these flags and with frameworks besides services, cron and batch. */
+    static void start(List<String> flags, String... moreFrameworks) throws IOException {
         var executable = Chromium.find();
         assumeTrue(executable.isPresent(), "Chromium is not installed (Debian and Ubuntu: apt-get install chromium).");
         assumeTrue(pageIsBuilt(), "The user interface was built without Node and npm; see core/ui/README.md.");
         PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_MILLIS);
         chromium = new Chromium(executable.get());
-        up = new RunningUp(flags);
+        up = new RunningUp(flags, moreFrameworks);
     }
 
     /** The plain page has no file beside its index. */
@@ -66,6 +71,51 @@ abstract class PageTest {
         assertThat(chromium.complaints)
                 .as("Errors of the page and of its security policy")
                 .isEmpty();
+    }
+
+    /** Opens a route such as {@code /services?q=web}. */
+    void visit(String route) {
+        page.navigate(up.url() + "/#" + route);
+    }
+
+    /** Presses Tab until the element has the focus. */
+    void tabTo(Locator target) {
+        for (int presses = 0; !target.evaluate("element => element.matches(':focus')").equals(true); presses++) {
+            assertThat(presses).as("presses of Tab to reach %s", target).isLessThan(TAB_STOPS_MAX);
+            page.keyboard().press("Tab");
+        }
+    }
+
+    /** Activates a button or link with the keyboard alone. */
+    void activate(Locator target) {
+        tabTo(target);
+        page.keyboard().press("Enter");
+    }
+
+    void assertNoMarkupRendered() {
+        assertThat(page.locator("body img[src=x], body script").count()).isZero();
+        assertThat(page.evaluate("() => window.struck")).isNull();
+    }
+
+    Locator link(String name) {
+        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    Locator tab(String name) {
+        return page.getByRole(AriaRole.TAB, new Page.GetByRoleOptions().setName(name));
+    }
+
+    Locator row(String text) {
+        return page.locator("tbody tr").filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    Locator dialog() {
+        return page.getByRole(AriaRole.DIALOG);
+    }
+
+    /** The badge next to the page's title. */
+    Locator pageStatus() {
+        return page.locator(".page-header .badge");
     }
 
     Locator heading(String text) {

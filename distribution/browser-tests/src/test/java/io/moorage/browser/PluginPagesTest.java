@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The generic workload pages and a plugin's own tab, on a master that requires a token. */
 @Tag("full")
-@Tag("scenarios")
+@Tag("console")
 class PluginPagesTest extends PageTest {
     private MasterClient client;
 
@@ -49,15 +49,14 @@ class PluginPagesTest extends PageTest {
                 .put("cpus", 0.1)
                 .put("mem", 32);
         client.post("/moorage/v1/workloads/service", Optional.of(app)).orFail("Cannot create the app.", "");
-        page.locator("nav").getByText("Workloads").click();
-        page.locator("main a").getByText("/team/web").click();
-        assertThat(page.locator(".badge").first()).hasText("ready");
+        visit("/workloads/service/%2Fteam%2Fweb");
+        assertThat(pageStatus()).hasText("ready");
 
         page.getByLabel("Count of instances").fill("2");
         button("Scale instances").click();
         assertThat(page.locator("main")).containsText("2 of 2");
-        page.locator("th button").first().click();
-        assertThat(page.locator(".tail pre")).containsText("started");
+        tab("Logs").click();
+        assertThat(page.getByTestId("tail")).containsText("started");
         page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/workload.png")));
 
         button("Remove").click();
@@ -77,8 +76,8 @@ class PluginPagesTest extends PageTest {
         var crew = Json.object().put("id", "demo").put("head", "sleep 600").put("worker", "sleep 600");
         client.post(crews, Optional.of(crew)).orFail("Cannot create the crew.", "");
         page.locator("nav").getByText("Workloads").click();
-        page.locator("main a").getByText("demo").click();
-        assertThat(page.locator(".badge").first()).hasText("ready");
+        link("demo").click();
+        assertThat(pageStatus()).hasText("ready");
 
         page.getByLabel("Count of worker").fill("2");
         button("Scale worker").click();

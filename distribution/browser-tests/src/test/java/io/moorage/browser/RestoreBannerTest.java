@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("full")
-@Tag("scenarios")
+@Tag("console")
 class RestoreBannerTest extends PageTest {
     @BeforeAll
     static void startCluster() throws IOException {

@@ -31,10 +31,6 @@ import java.util.stream.Stream;
 /** {@code moor up} in a process of its own, as an operator starts it, and what the server says while a browser looks at it. */
 final class RunningUp implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String PLUGINS = Stream.of("marathon-like", "chronos-like", "batch")
-            .map(name ->
-                    Path.of("../../frameworks", name, "target").toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator));
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Between two looks at what announces itself to nobody. */
@@ -46,9 +42,13 @@ final class RunningUp implements AutoCloseable {
     private final MasterClient client =
             new MasterClient(MasterAddress.parse("127.0.0.1:" + port, "the test"), "the test");
     private final List<String> flags;
+    private final String pluginPath;
     private Process process;
 
-    RunningUp(List<String> flags) throws IOException {
+    RunningUp(List<String> flags, String... moreFrameworks) throws IOException {
+        pluginPath = Stream.concat(Stream.of("marathon-like", "chronos-like", "batch"), Stream.of(moreFrameworks))
+            .map(name -> Path.of("../../frameworks", name, "target").toAbsolutePath().toString())
+            .collect(Collectors.joining(File.pathSeparator));
         this.flags = List.copyOf(flags);
         process = up();
     }
@@ -84,7 +84,7 @@ final class RunningUp implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().put("HOME", home.toString());
-        builder.environment().put("MOOR_PLUGINS", PLUGINS);
+        builder.environment().put("MOOR_PLUGINS", pluginPath);
         return builder.start();
     }
 
@@ -150,6 +150,11 @@ final class RunningUp implements AutoCloseable {
     void put(String path, String body) throws IOException {
         var answer = client.put(path, JSON.readTree(body));
         assertThat(answer.ok()).as("PUT: %s", answer).isTrue();
+    }
+
+    void delete(String path) {
+        var answer = client.delete(path);
+        assertThat(answer.ok()).as("DELETE: %s", answer).isTrue();
     }
 
     /** What the server answers there; an object without fields if it refuses. */

@@ -35,6 +35,7 @@ class SignInTest extends PageTest {
         signIn("moor1.nobody.s");
 
         // then
+        assertThat(page.getByText("The token is invalid")).isVisible();
         assertThat(heading("Authentication required")).isVisible();
 
         // when
@@ -81,10 +82,10 @@ class SignInTest extends PageTest {
                 () -> button("Explain /pink-app").click());
         Assertions.assertThat(explanation.status()).isEqualTo(200);
 
-        page.navigate(URI.create(up.url()).resolve("/#/frameworks").toString());
         var frameworkId = URI.create(explanation.url()).getPath().replaceFirst(".*/", "");
+        visit("/frameworks/" + frameworkId);
         var ofFramework = page.waitForResponse(
-                response -> response.url().endsWith(frameworkId),
+                response -> response.url().endsWith("/explain/frameworks/" + frameworkId),
                 () -> button("Explain " + frameworkId).click());
         Assertions.assertThat(ofFramework.text()).contains("pink").doesNotContain("blue");
     }
