@@ -8,7 +8,7 @@ import type { AgentDetail } from '../schema';
 import { TaskTable } from '../tasks/list';
 import { UsagePlots } from '../usage/plots';
 import { AgentActions } from './actions';
-import { ReservationTable } from './holdings';
+import { ExecutorTable, ReservationTable } from './holdings';
 import { describeAttributes } from './list';
 
 function Conditions({ agent: { drain, maintenance, whyNotOffered, tasks } }: { agent: AgentDetail }) {
@@ -67,6 +67,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
 
 function Details({ agent }: { agent: AgentDetail }) {
   const reserved = agent.resourcesByKind?.filter((resource) => resource.reservations?.length) ?? [];
+  const executors = agent.executors ?? [];
   return (
     <>
       <Conditions agent={agent} />
@@ -75,6 +76,7 @@ function Details({ agent }: { agent: AgentDetail }) {
         tabs={[
           { id: 'overview', title: 'Overview', render: () => <Overview agent={agent} /> },
           { id: 'tasks', title: 'Tasks', count: agent.tasks, render: () => <TaskTable filter={{ agent: agent.id }} /> },
+          { id: 'executors', title: 'Executors', count: executors.length, render: () => <ExecutorTable executors={executors} /> },
           { id: 'reservations', title: 'Reservations', count: reserved.length, render: () => <ReservationTable resources={reserved} /> },
           { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ agent: agent.id }} /> },
         ]}
