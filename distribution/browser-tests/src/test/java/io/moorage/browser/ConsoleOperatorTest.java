@@ -76,7 +76,8 @@ class ConsoleOperatorTest extends PageTest {
         check("Skip the checks");
         activate(button("Save quota"));
         assertThat(row("0 of 5,000")).isVisible();
-        assertThat(up.get("/moorage/v1/quota/research").at("/guarantees/cpus").asInt()).isEqualTo(5000);
+        assertThat(up.get("/moorage/v1/quota/research").at("/guarantees/cpus").asInt())
+                .isEqualTo(5000);
 
         activate(button("Edit quota"));
         submit("Guarantee of cpus", "");
@@ -97,7 +98,8 @@ class ConsoleOperatorTest extends PageTest {
 
         assertThat(page.locator(".stats")).containsText("Priority -7 Preemptible");
         assertThat(up.get("/moorage/v1/weights").at("/weights/0/role").asText()).isEqualTo("eng/ci");
-        assertThat(up.get("/moorage/v1/priorities").at("/priorities/0/priority").asInt()).isEqualTo(-7);
+        assertThat(up.get("/moorage/v1/priorities").at("/priorities/0/priority").asInt())
+                .isEqualTo(-7);
     }
 
     @Test
@@ -108,7 +110,8 @@ class ConsoleOperatorTest extends PageTest {
                         {"type": "SUBSCRIBE", "subscribe": {"framework_info": {"user": "nobody", "name": "%s",
                          "failover_timeout": 3600, "webui_url": "javascript:window.struck=1"}}}""".formatted(MARKUP)));
         try (var client = HttpClient.newHttpClient();
-                var events = client.send(subscribe.build(), HttpResponse.BodyHandlers.ofInputStream()).body()) {
+                var events = client.send(subscribe.build(), HttpResponse.BodyHandlers.ofInputStream())
+                        .body()) {
             assertThat(events.read()).isPositive();
         }
         for (var route : List.of("/cluster", "/problems", "/events", "/frameworks")) {

@@ -80,7 +80,9 @@ abstract class PageTest {
 
     /** Presses Tab until the element has the focus. */
     void tabTo(Locator target) {
-        for (int presses = 0; !target.evaluate("element => element.matches(':focus')").equals(true); presses++) {
+        for (int presses = 0;
+                !target.evaluate("element => element.matches(':focus')").equals(true);
+                presses++) {
             assertThat(presses).as("presses of Tab to reach %s", target).isLessThan(TAB_STOPS_MAX);
             page.keyboard().press("Tab");
         }
@@ -98,7 +100,8 @@ abstract class PageTest {
     }
 
     Locator link(String name) {
-        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+        return page.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     Locator tab(String name) {

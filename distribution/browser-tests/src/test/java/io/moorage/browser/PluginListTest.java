@@ -26,7 +26,9 @@ class PluginListTest extends PageTest {
 
         var response = page.waitForResponse("**/plugins/cron/restart", () -> activate(button("Restart plugin")));
 
-        assertThat(response.headerValue("x-moor-sequence")).as("the committed change").isNotBlank();
+        assertThat(response.headerValue("x-moor-sequence"))
+                .as("the committed change")
+                .isNotBlank();
         assertThat(page.getByTestId("outcome")).hasText("Restart cron: done.");
         assertThat(row("cron")).containsText("running");
     }

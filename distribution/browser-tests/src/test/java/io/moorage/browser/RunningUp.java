@@ -47,8 +47,10 @@ final class RunningUp implements AutoCloseable {
 
     RunningUp(List<String> flags, String... moreFrameworks) throws IOException {
         pluginPath = Stream.concat(Stream.of("marathon-like", "chronos-like", "batch"), Stream.of(moreFrameworks))
-            .map(name -> Path.of("../../frameworks", name, "target").toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator));
+                .map(name -> Path.of("../../frameworks", name, "target")
+                        .toAbsolutePath()
+                        .toString())
+                .collect(Collectors.joining(File.pathSeparator));
         this.flags = List.copyOf(flags);
         process = up();
     }

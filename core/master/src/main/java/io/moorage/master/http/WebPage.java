@@ -1,6 +1,5 @@
 package io.moorage.master.http;
 
-import io.moorage.master.operator.Gzip;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

@@ -55,7 +55,8 @@ class WebPageTest {
         assertThat(answer.headers().firstValue("cache-control")).hasValue("no-cache");
         assertThat(answer.headers().firstValue("content-security-policy").orElseThrow())
                 .startsWith("default-src 'self';")
-                .endsWith("; style-src 'self' 'nonce-" + nonce + "'").doesNotContain("unsafe");
+                .endsWith("; style-src 'self' 'nonce-" + nonce + "'")
+                .doesNotContain("unsafe");
     }
 
     @Test
@@ -101,7 +102,11 @@ class WebPageTest {
     private HttpResponse<String> get(String path, String encodings) {
         try (var client = HttpClient.newHttpClient()) {
             var uri = URI.create("http://127.0.0.1:" + endpoint.port() + path);
-            return client.send(HttpRequest.newBuilder(uri).header("accept-encoding", encodings).build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(
+                    HttpRequest.newBuilder(uri)
+                            .header("accept-encoding", encodings)
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
