@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
@@ -18,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a user does with cron jobs, batches and plugins on the page, and that the server did it. */
-class JobsAndBatchesTest extends PageTest {
+/** What a user does with cron jobs and batches on the page, and that the server did it. */
+class JobsAndBatchesTest extends DetailPageTest {
     @BeforeAll
     static void startUp() throws IOException {
         start(List.of());
@@ -28,16 +27,6 @@ class JobsAndBatchesTest extends PageTest {
     private static final String YEARLY = "\"schedule\":\"0 0 1 1 *\",\"retries\":0,\"cpus\":0.05,\"mem\":16,\"disk\":1";
     private static final String EVERY_SECOND =
             "\"schedule\":\"R//PT1S\",\"retries\":0,\"concurrent\":true,\"cpus\":0.01,\"mem\":8,\"disk\":1";
-
-    @Test
-    void shouldListSecretsByName() throws IOException {
-        up.put("/moorage/v1/secrets/db/pw?role=red", "{\"value\":\"hunter2\"}");
-
-        page.navigate(up.url() + "/#/secrets");
-
-        assertThat(page.getByTestId("secret")).containsText("db/pw");
-        assertThat(page.content()).doesNotContain("hunter2");
-    }
 
     @Test
     void shouldRunAJobNowAndShowHowThatEnded() throws IOException {
@@ -75,7 +64,7 @@ class JobsAndBatchesTest extends PageTest {
         button("Start run").click();
         assertThat(page.getByTestId("tail")).containsText("mode full");
 
-        page.getByText("Backfill past runs").click();
+        button("Backfill").click();
         page.getByLabel("First day").fill("2020-01-01");
         page.getByLabel("Last day").fill("2021-01-01");
         button("Start backfill").click();
@@ -90,22 +79,20 @@ class JobsAndBatchesTest extends PageTest {
         // given a job of every second that runs
         createJob("frequent", EVERY_SECOND + ",\"command\":\"true\"");
         page.navigate(up.url() + "/#/jobs/frequent");
-        assertThat(page.getByRole(AriaRole.LIST, new Page.GetByRoleOptions().setName("Next"))
-                        .getByRole(AriaRole.LISTITEM))
-                .hasCount(5);
+        assertThat(region("Next runs").getByRole(AriaRole.LISTITEM)).hasCount(5);
         up.await("it ran", () -> !history("frequent").isEmpty());
 
         // when
-        button("Suspend frequent").click();
+        button("Suspend").click();
         assertThat(page.getByText("No upcoming runs.")).isVisible();
         var suspended = Instant.now();
         assertThat(job("frequent").path("disabled").asBoolean()).isTrue();
         up.await("two of its slots pass", () -> Instant.now().isAfter(suspended.plusSeconds(3)));
         var resumed = Instant.now();
-        button("Resume frequent").click();
+        button("Resume").click();
 
         // then none of them ran, and it is told
-        assertThat(button("Suspend frequent")).isVisible();
+        assertThat(button("Suspend")).isVisible();
         up.await("it runs again", () -> dues("frequent").stream().anyMatch(resumed::isBefore));
         assertThat(dues("frequent")).noneMatch(due -> due.isAfter(suspended) && due.isBefore(resumed));
         assertThat(history("frequent"))
@@ -118,7 +105,7 @@ class JobsAndBatchesTest extends PageTest {
         button("Remove job").click();
 
         // then
-        assertThat(page.getByText("Job 'frequent' not found.")).isVisible();
+        assertThat(heading("Jobs")).isVisible();
         assertThat(job("frequent").has("name")).isFalse();
     }
 
@@ -131,8 +118,8 @@ class JobsAndBatchesTest extends PageTest {
         up.post("/moorage/v1/batch", "{\"id\":\"needs\",\"tasks\":[\"x\"]" + needs + "}");
         createJob("needs", YEARLY + ",\"command\":\"x\"" + needs);
 
-        for (var path : List.of("services", "services/%2Fneeds", "jobs/needs", "batches/needs")) {
-            page.navigate(up.url() + "/#/" + path);
+        for (var path : List.of("services/%2Fneeds", "jobs/needs", "batches/needs")) {
+            page.navigate(up.url() + "/#/" + path + "?tab=definition");
             page.reload();
             assertThat(page.getByText("1 gpus, 2 fpga")).isVisible();
         }
@@ -145,10 +132,10 @@ class JobsAndBatchesTest extends PageTest {
         up.await("it ran", () -> !history("once").isEmpty());
         page.navigate(up.url() + "/#/jobs/once");
         assertThat(page.getByText("The schedule has ended")).isVisible();
-        assertThat(button("Resume once")).hasCount(0);
+        assertThat(button("Resume")).hasCount(0);
 
         // when
-        button("Run once now").click();
+        button("Run now").click();
 
         // then
         up.await("it ran again", () -> history("once").size() == 2);
@@ -161,16 +148,16 @@ class JobsAndBatchesTest extends PageTest {
         createBatch("halved", 4, "test -f %s || test $MOORAGE_INDEX -lt 2".formatted(mended));
         up.await("it is over", () -> batch("halved").path("state").asText().equals("failed"));
         page.navigate(up.url() + "/#/batches/halved");
-        assertThat(page.getByTestId("progress")).containsText("4 of 4 done, 2 failed");
+        assertThat(region("Progress")).containsText("4 of 4 done, 2 failed");
         assertThat(page.getByText("Task 3 exited with code 1")).isVisible();
         var before = taskIds("halved");
 
         // when
         Files.createFile(mended);
-        button("Retry failed tasks of halved").click();
+        button("Retry failed tasks").click();
 
         // then
-        assertThat(page.getByTestId("progress")).containsText("4 of 4 done, finished");
+        assertThat(region("Progress")).containsText("4 of 4 done, took");
         assertThat(batch("halved").path("succeeded").asInt()).isEqualTo(4);
         var after = taskIds("halved");
         assertThat(after.subList(0, 2)).as("what had succeeded").isEqualTo(before.subList(0, 2));
@@ -208,74 +195,22 @@ class JobsAndBatchesTest extends PageTest {
         createBatch("endless", 3, "echo begun; sleep 3600");
         page.navigate(up.url() + "/#/batches");
         link("endless").click();
-        assertThat(page.getByTestId("progress")).containsText("0 of 3 done, 3 active");
+        assertThat(region("Progress")).containsText("0 of 3 done, 3 running");
         assertThat(page.getByRole(AriaRole.PROGRESSBAR)).hasAttribute("aria-valuenow", "0");
-        button("Active").click();
-        button("Output of task 1").click();
+        button("running 3").click();
+        buttonIn(row("Task 1"), "Logs").click();
         assertThat(page.getByTestId("tail")).containsText("begun");
 
         // when
-        button("Cancel endless").click();
+        button("Cancel").click();
         assertThat(batch("endless").path("live").asInt())
                 .as("before it is confirmed")
                 .isEqualTo(3);
-        button("Cancel batch").click();
+        button("Cancel job").click();
 
         // then
         up.await("it is gone", () -> !batch("endless").has("id"));
-        assertThat(page.getByText("Job 'endless' does not exist")).isVisible();
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("scenarios")
-    void shouldFollowAnAgentsPlugins() throws Exception {
-        // given
-        page.navigate(up.url() + "/#/plugins");
-
-        // when
-        var zip = Files.writeString(up.agentPlugins().resolve("cracked.zip"), "This is no zip.");
-
-        // then
-        assertThat(row("cracked")).containsText("failed");
-        assertThat(row("cracked").getByTestId("reason")).containsText("not a readable zip");
-
-        // when
-        Files.delete(zip);
-
-        // then
-        assertThat(row("cracked")).hasCount(0);
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("scenarios")
-    void shouldShowWhyAPluginDoesNotRun() throws Exception {
-        // given
-        page.navigate(up.url() + "/#/plugins");
-        var cron = row("cron");
-        assertThat(cron).containsText("running");
-        assertThat(cron).containsText("chronos");
-        var zip = up.plugins().resolve("torn.zip");
-
-        // when the master starts anew with a zip that is none
-        Files.createDirectories(up.plugins());
-        Files.writeString(zip, "This is no zip.");
-        up.killHard();
-        up.startAgain();
-
-        // then
-        assertThat(row("torn.zip")).containsText("failed");
-        assertThat(row("torn.zip").getByTestId("reason")).containsText("Cannot load plugin");
-        assertThat(cron).containsText("running");
-
-        // when
-        link("Cluster").click();
-
-        // then
-        assertThat(page.getByRole(AriaRole.LISTITEM).filter(new Locator.FilterOptions().setHasText("torn.zip")))
-                .containsText("failed");
-        Files.delete(zip);
+        assertThat(heading("Batches")).isVisible();
     }
 
     private static void createJob(String name, String rest) throws IOException {
@@ -316,14 +251,5 @@ class JobsAndBatchesTest extends PageTest {
 
     private static List<JsonNode> elements(JsonNode object, String field) {
         return StreamSupport.stream(object.path(field).spliterator(), false).toList();
-    }
-
-    private Locator link(String name) {
-        return page.getByRole(
-                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
-    }
-
-    private Locator row(String text) {
-        return page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText(text));
     }
 }

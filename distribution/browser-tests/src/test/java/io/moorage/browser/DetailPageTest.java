@@ -1,0 +1,90 @@
+package io.moorage.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+
+/** Steps that the tests of service, job and task pages share. */
+abstract class DetailPageTest extends PageTest {
+    static final String SMALL = "'cpus':0.01,'mem':16";
+
+    /** Turns single quotes into double quotes, and the word MARKUP into markup. */
+    static String json(String text) {
+        return text.replace('\'', '"').replace("MARKUP", MARKUP);
+    }
+
+    static String app(String id, String command, String moreFields) {
+        return json("{'id':'/%s','cmd':'%s',%s%s}".formatted(id, command, SMALL, moreFields));
+    }
+
+    static void deploy(String id, String command, String moreFields) throws IOException {
+        up.post(app(id, command, moreFields));
+        awaitDeployed(id);
+    }
+
+    static void awaitDeployed(String id) {
+        up.await(id + " is deployed", () -> {
+            var status = up.get("/v2/status/" + id);
+            return status.has("id") && !status.has("deployment");
+        });
+    }
+
+    Locator region(String name) {
+        return page.getByRole(
+                AriaRole.REGION, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    Locator buttonIn(Locator parent, String text) {
+        return parent.getByRole(AriaRole.BUTTON).getByText(text, new Locator.GetByTextOptions().setExact(true));
+    }
+
+    Locator editor() {
+        return page.getByRole(
+                AriaRole.TEXTBOX,
+                new Page.GetByRoleOptions().setName("Definition").setExact(true));
+    }
+
+    Locator log() {
+        return page.getByRole(AriaRole.LOG);
+    }
+
+    void type(String definition) {
+        editor().press("ControlOrMeta+a");
+        page.keyboard().insertText(definition);
+    }
+
+    /** Clicks a button, then submits the dialog that it opens. */
+    void submit(String opener, String confirmation) {
+        button(opener).click();
+        submit(confirmation);
+    }
+
+    void submit(String confirmation) {
+        button(confirmation).click();
+        assertThat(dialog()).hasCount(0);
+    }
+
+    void scale(String kind, int count) {
+        button("Scale").click();
+        page.getByLabel("Number of instances").fill(String.valueOf(count));
+        button("Scale " + kind).click();
+    }
+
+    /** Returns the uncompressed bytes per second that the page fetches while it polls one route ten more times. */
+    double bytesPerSecond(String route) {
+        var rate = page.evaluate("""
+                route => new Promise(resolve => {
+                  const start = performance.now(), seen = [];
+                  new PerformanceObserver(list => {
+                    seen.push(...list.getEntries());
+                    if (seen.filter(entry => entry.name.includes(route)).length < 10) return;
+                    resolve(1000 * seen.reduce((sum, entry) => sum + entry.decodedBodySize, 0) / (performance.now() - start));
+                  }).observe({type: 'resource'});
+                })""", route);
+        return ((Number) rate).doubleValue();
+    }
+}
