@@ -49,3 +49,7 @@ export const shortTaskId = (id: string): string => id.replace(/\.instance-([^.]{
 
 /** Turns a constant such as TASK_GONE_BY_OPERATOR into words. */
 export const humanize = (constant: string): string => constant.replace(/^TASK_/, '').replaceAll('_', ' ').toLowerCase();
+
+/** Shortens the quoted agent and task IDs in a message to the forms that the command line accepts. */
+export const shortenIds = (message = ''): string =>
+  message.replace(/'[0-9a-f-]{36}-(A\d+)'/g, "'$1'").replace(/'([^'\s]+)'/g, (_, id: string) => `'${shortTaskId(id)}'`);

@@ -1,5 +1,5 @@
 /** Columns that several server-paged lists share. */
-import { formatPercent } from '../format';
+import { formatPercent, shortenIds } from '../format';
 import { RoleLink } from '../shell/links';
 import { StatusBadge } from './badge';
 import { Time } from './inline';
@@ -14,7 +14,7 @@ export const statusColumn: Column<{ status: string; message?: string }> = {
     <>
       <StatusBadge status={status} />
       <small class="two-lines" title={message}>
-        {message}
+        {shortenIds(message)}
       </small>
     </>
   ),

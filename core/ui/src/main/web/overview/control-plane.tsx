@@ -42,7 +42,7 @@ export function ControlPlane() {
           ['Masters', group?.masters.map((master) => <MasterLine key={master.address} {...master} />)],
           ['Term', group?.term],
           ['Cluster ID', group?.clusterId],
-          ['Change feed', grid && <span data-testid="change-feed">{describeGrid(grid)}</span>],
+          ['Change feed', grid && <section aria-label="Change feed">{describeGrid(grid)}</section>],
           ['Version', version],
           ['Console', <a href="/moorage/ui/licenses.txt">Third-party licenses</a>],
         ]}

@@ -2,7 +2,7 @@
 import { Card, type Column, Loaded, Notice, PageHeader, ServerTable, StatusBadge, Time, severityColumn, timeColumn } from '../components';
 import { listPath } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatNumber } from '../format';
+import { formatNumber, shortenIds } from '../format';
 import type { Problem, ProblemPage } from '../schema';
 import { subjectHref } from '../shell/links';
 
@@ -16,7 +16,7 @@ function Description({ problem }: { problem: Problem }) {
       <a href={subjectHref(problem.subject)}>
         <strong>{problem.title}</strong>
       </a>
-      <p class="muted">{problem.message}</p>
+      <p class="muted">{shortenIds(problem.message)}</p>
     </div>
   );
 }

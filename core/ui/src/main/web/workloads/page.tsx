@@ -43,6 +43,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const { kind, id, definition } = workload;
   const frameworkId = useCatalog().data?.kinds.find(({ name }) => name === kind)?.frameworkId;
   const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
+  const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
   const overview = () => (
     <>
       <Access workload={workload} />
@@ -59,7 +60,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <pre class="code">{JSON.stringify(definition, null, 2)}</pre> });
   return (
     <>
-      {workload.message && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
+      {workload.message && !repeated && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
       {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} />)}
       <Tabs label="Workload" tabs={tabs} />
     </>
