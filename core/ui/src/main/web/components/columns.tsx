@@ -14,7 +14,7 @@ export const statusColumn: Column<{ status: string; message?: string }> = {
     <>
       <StatusBadge status={status} />
       <small class="two-lines" title={message}>
-        {shortenIds(message)}
+        {status !== 'finished' && shortenIds(message)}
       </small>
     </>
   ),

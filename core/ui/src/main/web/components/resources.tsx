@@ -11,8 +11,10 @@ const NEARLY_FULL = 0.9;
 
 export const resourceTitle = (name: string): string => TITLES.get(name) ?? name;
 
+const builtInFirst = (a: string, b: string): number => Number(TITLES.has(b)) - Number(TITLES.has(a)) || a.localeCompare(b);
+
 /** CPUs and memory, followed by every other resource in any of the amounts. */
-export const resourceNames = (...amounts: Amounts[]): string[] => [...new Set(['cpus', 'mem', ...amounts.flatMap(Object.keys).sort()])];
+export const resourceNames = (...amounts: Amounts[]): string[] => [...new Set(['cpus', 'mem', ...amounts.flatMap(Object.keys).sort(builtInFirst)])];
 
 /** For example "2 cpus, 1 GiB mem". */
 export const describeAmounts = (amounts: Amounts): string =>

@@ -23,7 +23,7 @@ function StatusFilter({ counts, state }: { counts: StatusCounts; state: ListStat
       {status || 'All'} <span class={`count tone-${statusTone(status)}`}>{formatNumber(count)}</span>
     </button>
   );
-  const statuses = new Set([...Object.keys(counts), state.status].filter(Boolean));
+  const statuses = new Set([...Object.keys(counts), state.status].filter(Boolean).sort());
   return statuses.size === 0 ? null : (
     <div class="segmented" role="group" aria-label="Filter by status">
       {option('', totalCount(counts))}

@@ -2,7 +2,7 @@
 import { Badge, Card, Dialog, DialogButton, Facts, Loaded, Notice, Time, describeAmounts } from '../components';
 import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatTime, humanize, plural } from '../format';
+import { formatTime, humanize, plural, shortenIds } from '../format';
 import type { Claimant, OfferExplanation, WaitingWork } from '../schema';
 
 const POLLING = { intervalMillis: 10_000 };
@@ -16,9 +16,9 @@ function Rule({ refusal, agents }: { refusal: Claimant['refusals'][number]; agen
       </p>
       {refusal.examples.map(({ agentId, sentence, advice }) => (
         <p key={agentId}>
-          {sentence}
+          {shortenIds(sentence)}
           {advice.map((step) => (
-            <small>To fix: {step.sentence}</small>
+            <small>To fix: {shortenIds(step.sentence)}</small>
           ))}
         </p>
       ))}
@@ -71,7 +71,7 @@ function Work({ work }: { work: WaitingWork }) {
         items={[
           ['Waiting', plural(work.waiting, 'task')],
           ['Each needs', describeAmounts(work.wants)],
-          ['Considered', plural(work.offersConsidered ?? 0, 'offer')],
+          work.offersConsidered !== undefined && ['Considered', plural(work.offersConsidered, 'offer')],
           rejections?.length ? ['Rejected', rejections] : null,
           ['Closest match', work.nearestMiss?.sentence],
         ]}

@@ -7,7 +7,7 @@ import type { Secret, SecretList } from '../schema';
 const status = (secret: Secret): string => (secret.keyAvailable ? 'ok' : 'key missing');
 
 const COLUMNS: Column<Secret>[] = [
-  { id: 'name', title: 'Name', value: (secret) => secret.name, cell: (secret) => <strong data-testid="secret">{secret.name}</strong> },
+  { id: 'name', title: 'Name', value: (secret) => secret.name, cell: (secret) => <strong>{secret.name}</strong> },
   { ...roleColumn, value: (secret) => secret.role },
   { id: 'status', title: 'Status', value: status, cell: (secret) => <Badge tone={secret.keyAvailable ? 'good' : 'bad'}>{status(secret)}</Badge> },
   timeColumn('updatedAt', 'Updated', (secret) => secret.updatedAt),

@@ -22,7 +22,7 @@ const COLUMNS: Column<TaskRow>[] = [
   statusColumn,
   { id: 'workload', title: 'Workload', sortable: true, cell: ({ kind, workload }) => kind && workload && <a href={workloadHref(kind, workload)}>{workload}</a> },
   { id: 'framework', title: 'Framework', sortable: true, cell: (task) => <a href={href(['frameworks', task.frameworkId])}>{task.framework}</a> },
-  { id: 'hostname', title: 'Agent', sortable: true, cell: (task) => <a href={href(['agents', task.agentId])}>{task.hostname}</a> },
+  { id: 'hostname', title: 'Agent', sortable: true, cell: (task) => <a class="nowrap" href={href(['agents', task.agentId])}>{task.hostname}</a> },
   ...resourceColumns<TaskRow>((task) => task.resources),
   timeColumn('updatedAt', 'Updated', (task) => task.updatedAt),
 ];

@@ -24,7 +24,7 @@ export const readyColumn: Column<WorkloadRow> = {
   id: 'ready',
   title: 'Ready',
   sortable: true,
-  cell: ({ ready, desired }) => <Ratio value={ready} total={desired} tone="good" />,
+  cell: ({ ready, desired }) => (ready + desired > 0 ? <Ratio value={ready} total={desired} tone="good" /> : '–'),
 };
 
 export function CreateLink({ kind, noun }: { kind: string; noun: string }) {

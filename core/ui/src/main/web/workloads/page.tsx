@@ -41,14 +41,14 @@ function Waiting({ work, frameworkId }: { work: WaitingWork; frameworkId?: strin
 
 function Details({ workload, path }: { workload: WorkloadDetail; path: string }) {
   const { kind, id, definition } = workload;
-  const frameworkId = useCatalog().data?.kinds.find(({ name }) => name === kind)?.frameworkId;
+  const { frameworkId, plugin } = useCatalog().data?.kinds.find(({ name }) => name === kind) ?? {};
   const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
   const overview = () => (
     <>
       <Access workload={workload} />
       <ComponentTable components={workload.components} path={path} />
-      <UsagePlots kind={kind} workload={id} />
+      {plugin && <UsagePlots kind={plugin} workload={id} />}
     </>
   );
   const tabs: Tab[] = [
