@@ -88,7 +88,11 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
           />
         )}
       </PageHeader>
-      <Loaded result={result}>{(workload) => <Details workload={workload} path={path} />}</Loaded>
+      {result.error?.status === 404 ? (
+        <Notice tone="bad">{`There is no workload '${id}' of kind '${kind}'.`}</Notice>
+      ) : (
+        <Loaded result={result}>{(workload) => <Details workload={workload} path={path} />}</Loaded>
+      )}
     </>
   );
 }
