@@ -8,20 +8,20 @@ rule_files: [alerts.yml]
 
 scrape_configs:
   - job_name: moorage-masters
-    # authorization: {credentials_file: token}
+    # authorization: {type: Bearer, credentials_file: token}
     # scheme: https
     # tls_config: {ca_file: authority.pem}
     static_configs:
       - targets: ["127.0.0.1:5050"] # List every master.
 
   - job_name: moorage-agents
-    # authorization: {credentials_file: token}
+    # authorization: {type: Bearer, credentials_file: token}
     # scheme: https
     # tls_config: {ca_file: authority.pem}
     http_sd_configs:
       - url: http://127.0.0.1:5050/moorage/v1/discovery/prometheus
         refresh_interval: 15s
-        # authorization: {credentials_file: token}
+        # authorization: {type: Bearer, credentials_file: token}
         # tls_config: {ca_file: authority.pem}
     relabel_configs:
       - {source_labels: [__meta_moorage_hostname], target_label: instance}
@@ -35,7 +35,7 @@ scrape_configs:
     http_sd_configs:
       - url: http://127.0.0.1:5050/v2/discovery/prometheus?port=metrics
         refresh_interval: 15s
-        # authorization: {credentials_file: token}
+        # authorization: {type: Bearer, credentials_file: token}
         # tls_config: {ca_file: authority.pem}
     relabel_configs:
       - {source_labels: [__meta_marathon_app], target_label: workload}

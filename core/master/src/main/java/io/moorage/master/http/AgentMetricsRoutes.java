@@ -90,7 +90,7 @@ record AgentMetricsRoutes(Visible visible, AgentFiles agents) {
 
     /** Prometheus accepts gzip, so its scrapes cost the master no decoding. */
     private static Future<byte[]> body(RoutingContext context, Blob gzipped) {
-        return MetricsRoutes.acceptsGzip(context)
+        return Gzip.wanted(context.request())
                 ? Future.succeededFuture(gzipped.toBytes())
                 : context.vertx().executeBlocking(() -> inflate(gzipped));
     }

@@ -4,15 +4,17 @@ import io.moorage.endpoints.metrics.Scrape;
 import io.moorage.endpoints.metrics.ServerMetrics;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.lists.WorkloadRow;
 import io.moorage.master.metrics.AllocationMetrics;
 import io.moorage.master.metrics.ClusterMetrics;
 import io.moorage.master.metrics.LoopMetrics;
 import io.moorage.master.metrics.PluginMetrics;
+import io.moorage.master.metrics.WorkloadMetrics;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 
 /** Serves the Prometheus metrics of this master and of its agents. */
 public record MetricsRoutes(NativeRoutes.Parts parts, Chronicle chronicle, Path dataDirectory) {
@@ -21,15 +23,9 @@ public record MetricsRoutes(NativeRoutes.Parts parts, Chronicle chronicle, Path 
         new AgentMetricsRoutes(parts.visible(), parts.agents().files()).mount(router);
     }
 
-    static boolean acceptsGzip(RoutingContext context) {
-        return context.request().headers().getAll("accept-encoding").stream()
-                .flatMap(header -> Stream.of(header.split(",", -1)))
-                .anyMatch(coding -> coding.strip().equalsIgnoreCase("gzip"));
-    }
-
-    /** Sends metrics, which must be compressed if the client {@link #acceptsGzip}. */
+    /** Sends metrics, which must be compressed if {@link Gzip#wanted}. */
     static void send(RoutingContext context, byte[] body) {
-        if (acceptsGzip(context)) {
+        if (Gzip.wanted(context.request())) {
             context.response().putHeader("content-encoding", "gzip");
         }
         context.response().putHeader("content-type", Scrape.CONTENT_TYPE).end(Buffer.buffer(body));
@@ -40,17 +36,20 @@ public record MetricsRoutes(NativeRoutes.Parts parts, Chronicle chronicle, Path 
         long heapBytes =
                 Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
         var caller = Caller.of(context);
-        boolean gzip = acceptsGzip(context);
+        boolean gzip = Gzip.wanted(context.request());
         var requestContext = context.vertx().getOrCreateContext();
-        requestContext
-                .executeBlocking(() -> collect(caller, heapBytes).encode(gzip), false)
+        parts.workloads()
+                .read(caller)
+                .compose(workloads -> requestContext.executeBlocking(
+                        () -> collect(caller, workloads.rows(), heapBytes).encode(gzip), false))
                 .onSuccess(body -> send(context, body))
                 .onFailure(context::fail);
     }
 
-    private Scrape collect(Caller caller, long heapBytes) {
+    private Scrape collect(Caller caller, List<WorkloadRow> workloads, long heapBytes) {
         var scrape = new Scrape();
         var authority = parts.visible().authority();
+        WorkloadMetrics.collect(scrape, workloads);
         if (!caller.roles().isEmpty()) {
             PluginMetrics.collectForTenant(scrape, parts.plugins(), authority, caller);
             return scrape;

@@ -9,6 +9,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.endpoints.metrics.Scrape;
 import io.moorage.link.LaunchTerms;
+import io.moorage.link.WorkloadName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ final class TaskMetrics {
     /** Short tasks would create many series with a single sample. */
     static final Duration AGE_MIN = Duration.ofSeconds(10);
 
+    private static final Map<String, String> PLUGIN_BY_FRAMEWORK = Map.of("marathon", "service", "chronos", "cron");
     private static final double BYTES_PER_MIB = 1024 * 1024;
 
     private static final List<Statistic> STATISTICS = List.of(
@@ -91,7 +93,7 @@ final class TaskMetrics {
     }
 
     static String frameworkName(LaunchTerms terms) {
-        return terms.framework().map(FrameworkInfo::name).orElse("");
+        return WorkloadName.shortened(terms.framework().map(FrameworkInfo::name).orElse(""));
     }
 
     private static String[] labels(Container container) {
@@ -99,9 +101,17 @@ final class TaskMetrics {
             "task_id", container.id(),
             "framework_id", container.frameworkId().value(),
             "framework", frameworkName(container.terms()),
-            "workload", container.task().name(),
+            "workload",
+                    WorkloadName.of(pluginId(container.terms()), container.task())
+                            .id(),
             "role", container.terms().role().map(Role::value).orElse("")
         };
+    }
+
+    /** Agents do not receive plugin IDs. Only frameworks on the Mesos API are sent TASK_STARTING. */
+    private static String pluginId(LaunchTerms terms) {
+        var name = frameworkName(terms);
+        return terms.startingState() ? WorkloadName.EXTERNAL : PLUGIN_BY_FRAMEWORK.getOrDefault(name, name);
     }
 
     private static void addRequests(Scrape scrape, TaskInfo task, String[] labels) {
