@@ -3,7 +3,6 @@ package io.moorage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user does with services on the page, and that the server did it. */
-class UserInterfaceTest extends PageTest {
+class UserInterfaceTest extends DetailPageTest {
     @BeforeAll
     static void startUp() throws IOException {
         start(List.of());
@@ -35,12 +34,12 @@ class UserInterfaceTest extends PageTest {
                 .click();
 
         // when
-        page.getByRole(AriaRole.TEXTBOX).fill(sleeper("/created", 1));
-        button("Create").click();
+        type(sleeper("/created", 1));
+        submit("Review", "Create");
 
         // then
         assertThat(heading("/created")).isVisible();
-        assertThat(page.getByText("1 of 1 running")).isVisible();
+        assertThat(page.getByText("1 of 1 instance ready")).isVisible();
         assertThat(up.running("/created", 1)).hasSize(1);
     }
 
@@ -50,18 +49,16 @@ class UserInterfaceTest extends PageTest {
         page.navigate(up.url() + "/#/create");
 
         // when
-        page.getByRole(AriaRole.TEXTBOX).fill("{ \"id\": ");
-        button("Create").click();
+        type("{ \"id\": ");
 
         // then
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Invalid JSON");
+        assertThat(region("Validation")).containsText("Invalid JSON");
 
         // when
-        page.getByRole(AriaRole.TEXTBOX).fill("{\"id\": \"/refused\", \"cmd\": \"sleep 1\", \"instances\": -1}");
-        button("Create").click();
+        type("{\"id\": \"/refused\", \"cmd\": \"sleep 1\", \"instances\": -1}");
 
         // then
-        assertThat(page.getByTestId("outcome")).containsText("/instances");
+        assertThat(region("Validation")).containsText("/instances");
         assertThat(up.has("/refused")).isFalse();
     }
 
@@ -72,11 +69,10 @@ class UserInterfaceTest extends PageTest {
         up.running("/scaled", 1);
 
         // when
-        page.getByLabel("Instances").fill("3");
-        button("Scale").click();
+        scale("service", 3);
 
         // then
-        assertThat(page.getByText("3 of 3 running")).isVisible();
+        assertThat(page.getByText("3 of 3 instances ready")).isVisible();
         assertThat(up.running("/scaled", 3)).hasSize(3);
     }
 
@@ -89,13 +85,13 @@ class UserInterfaceTest extends PageTest {
         up.put(
                 "/v2/apps/canary",
                 "{\"cmd\": \"sleep 7200\", \"upgradeStrategy\": {\"canaries\": 1, \"minHealthySeconds\": 0}}");
-        assertThat(page.getByTestId("deployment")).containsText("1 of 1 canaries available");
+        assertThat(region("Deployment")).containsText("1 of 1 canaries available");
 
         // when
         button("Pause").click();
         button("Resume").click();
         button("Promote").click();
-        assertThat(page.getByTestId("deployment")).hasCount(0);
+        assertThat(region("Deployment")).hasCount(0);
         button("Roll back").click();
         button("Roll back service").click();
 
@@ -130,11 +126,11 @@ class UserInterfaceTest extends PageTest {
         assertThat(page.getByRole(AriaRole.CELL).getByText("running")).isVisible();
 
         // when
-        button("Restart").click();
+        submit("Restart", "Restart service");
 
         // then
         assertThat(button("Kill " + before)).hasCount(0);
-        assertThat(page.getByText("1 of 1 running")).isVisible();
+        assertThat(page.getByText("1 of 1 instance ready")).isVisible();
         assertThat(up.running("/restarted", 1)).doesNotContain(before);
     }
 
@@ -163,9 +159,10 @@ class UserInterfaceTest extends PageTest {
         button("Explain /too-big").click();
 
         // then
-        var why = page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Scheduling explanation"));
+        var why = dialog();
         assertThat(why).containsText("agent-too-small");
         assertThat(why).containsText("To fix: request at most");
+        submit("Close");
 
         // when
         button("Remove").click();
@@ -197,7 +194,7 @@ class UserInterfaceTest extends PageTest {
         page.keyboard().press("Enter");
 
         // then
-        assertThat(page.getByText("Service not found")).isVisible();
+        assertThat(heading("Services")).isVisible();
         up.await("the app is gone", () -> !up.has("/removed"));
     }
 
@@ -217,6 +214,7 @@ class UserInterfaceTest extends PageTest {
 
         // then
         assertThat(tail).containsText("second");
+        tab("Files").click();
         assertThat(button("go")).isVisible();
     }
 
@@ -231,13 +229,12 @@ class UserInterfaceTest extends PageTest {
 
         // when
         assertThat(page.getByTestId("tail")).hasText(markup);
-        assertThat(page.getByTestId("definition").getByText(markup)).hasCount(3);
-        page.getByRole(
-                        AriaRole.LINK,
-                        new Page.GetByRoleOptions().setName("Tasks").setExact(true))
-                .click();
-        page.locator("a[title='%s']".formatted(up.running("/hostile", 1).first()))
-                .click();
+        tab("Definition").click();
+        assertThat(region("Summary")).containsText("EVIL=" + markup);
+        assertThat(region("Summary")).containsText(markup + "=" + markup);
+        tab("Instances").click();
+        link("Open task").click();
+        assertThat(tab("Terminal")).isVisible();
         assertThat(page.getByText(markup).first()).isVisible();
 
         // then
@@ -260,10 +257,10 @@ class UserInterfaceTest extends PageTest {
         assertThat(why).containsText("cpus");
 
         // when
-        page.getByLabel("Instances").fill("0");
-        button("Scale").click();
-        assertThat(page.getByTestId("outcome")).containsText("deployment");
-        button("Override the deployment").click();
+        scale("service", 0);
+        assertThat(dialog()).containsText("A deployment is in progress");
+        page.getByLabel("Override the deployment").check();
+        submit("Scale service");
 
         // then
         assertThat(why).hasCount(0);
@@ -282,13 +279,11 @@ class UserInterfaceTest extends PageTest {
         assertThat(page.getByTestId("why")).containsText("The next attempt is in 2");
 
         // when
-        page.getByRole(AriaRole.BUTTON)
-                .filter(new Locator.FilterOptions().setHasText("Sandbox of failed."))
-                .click();
+        tab("Recent exits").click();
+        buttonIn(row("exited with code 3"), "Logs").click();
 
         // then
         assertThat(page.getByTestId("tail")).containsText("my last words");
-        assertThat(page.getByText("complete")).isVisible();
 
         // when
         button("Remove").click();
@@ -318,7 +313,7 @@ class UserInterfaceTest extends PageTest {
 
         // then
         assertThat(page.getByTestId("connection")).hasText("live");
-        assertThat(page.getByText("1 of 1 running")).isVisible();
+        assertThat(page.getByText("1 of 1 instance ready")).isVisible();
         assertThat(up.running("/lasting", 1)).isEqualTo(before);
     }
 

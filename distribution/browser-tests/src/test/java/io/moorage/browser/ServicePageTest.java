@@ -1,0 +1,120 @@
+package io.moorage.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Deployments, history, autoscaling and pods. {@link UserInterfaceTest} covers the basic actions. */
+@Tag("full")
+@Tag("console")
+class ServicePageTest extends DetailPageTest {
+    @BeforeAll
+    static void startUp() throws IOException {
+        start(List.of());
+    }
+
+    @Test
+    void shouldNameTheFailingCheckAndRollBackFromTheHistory() throws IOException {
+        deploy("web", "sleep 3600", ",'instances':2");
+        var good = up.app("/web").path("version").asText();
+        up.put("/v2/apps/web", json("{'healthChecks':[{'protocol':'COMMAND','command':{'value':'false # MARKUP'}}]}"));
+        visit("/services/%2Fweb");
+
+        assertThat(region("Deployment")).containsText("not passing the health check (COMMAND false # " + MARKUP);
+        assertThat(region("Deployment")).containsText("New instances 2 starting");
+        assertThat(region("Deployment")).containsText("Old instances 2 running");
+        page.getByLabel("Search instances").fill("old");
+        page.reload();
+        assertThat(page.locator("tbody tr")).hasCount(2);
+
+        tab("History").click();
+        buttonIn(row("healthChecks"), "Changes").click();
+        assertThat(dialog().locator(".cm-changedLine").first()).containsText("healthChecks");
+        assertNoMarkupRendered();
+        page.getByLabel("Compare with")
+                .selectOption(up.app("/web").path("version").asText());
+        assertThat(dialog()).containsText("sleep 3600");
+        submit("Close");
+        submit("Roll back to " + good, "Roll back service");
+
+        assertThat(region("Deployment")).hasCount(0);
+        assertThat(up.app("/web").path("healthChecks")).isEmpty();
+    }
+
+    @Test
+    void shouldRetryACrashingServiceAndOverrideItsDeploymentWithAFix() throws IOException {
+        up.post(app("crash", "exit 3", ",'backoffSeconds':250,'upgradeStrategy':{'minHealthySeconds':30}"));
+        visit("/services/%2Fcrash?tab=exits");
+
+        button("Retry now").click();
+        assertThat(row("exited with code 3")).hasCount(2);
+
+        link("Edit").click();
+        type(app("crash", "sleep 3600", ""));
+        button("Review").click();
+        button("Apply changes").click();
+        page.getByLabel("Override the deployment").check();
+        submit("Apply changes");
+        assertThat(page.getByText("1 of 1 instance ready")).isVisible();
+    }
+
+    @Test
+    void shouldListAutoscalingDecisions() throws IOException {
+        deploy(
+                "idle",
+                "sleep 3600",
+                ",'instances':2,'autoscale':{'maxInstances':3,'cpuPercent':90,'stabilizationSeconds':0}");
+        visit("/services/%2Fidle");
+
+        tab("Autoscaling").click();
+
+        assertThat(page.getByText("1 to 3 instances")).isVisible();
+        assertThat(row("2 → 1")).isVisible();
+    }
+
+    @Test
+    void shouldOperateAPod() throws IOException {
+        var container = "{'name':'%1$s','exec':{'command':{'shell':'echo %1$s v1; sleep 3600'}},'resources':{%2$s}}";
+        var pod = json("{'id':'/duo','containers':[%s,%s]}"
+                .formatted(container.formatted("one", SMALL), container.formatted("two", SMALL)));
+        up.post("/v2/pods", pod);
+        awaitDeployed("duo");
+        visit("/pods/%2Fduo");
+        buttonIn(row("two"), "Logs").last().click();
+        assertThat(log()).hasText("two v1");
+
+        var first = podTask();
+        submit("Kill " + first, "Kill task");
+        assertThat(button("Kill " + first)).hasCount(0);
+        assertThat(page.getByText("1 of 1 instance ready")).isVisible();
+        var second = podTask();
+        submit("Restart", "Restart pod");
+        awaitDeployed("duo");
+        assertThat(podTask()).isNotIn(first, second);
+
+        link("Edit").click();
+        type(pod.replace("v1", "v2"));
+        submit("Review", "Apply changes");
+        assertThat(log()).hasText("one v2");
+        submit("Roll back", "Roll back pod");
+        assertThat(log()).hasText("one v1");
+
+        awaitDeployed("duo");
+        scale("pod", 2);
+        assertThat(page.getByText("2 of 2 instances ready")).isVisible();
+        submit("Remove", "Remove pod");
+        up.await("the pod is gone", () -> !up.get("/v2/pods/duo").has("id"));
+    }
+
+    private static String podTask() {
+        up.await(
+                "the pod has an instance",
+                () -> up.get("/v2/instances/duo").path("total").asInt() == 1);
+        return up.get("/v2/instances/duo").at("/items/0/tasks/0/id").asText();
+    }
+}
