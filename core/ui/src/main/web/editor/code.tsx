@@ -38,6 +38,15 @@ export function CodeView({ label, text, original }: { label: string; text: strin
   return <div ref={parent} class="code-view" />;
 }
 
+/** When typing replaces a selection, Chromium copies its colors into an inline style, which the security policy forbids. */
+const typeOverSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
 interface EditorProps {
   text: string;
   problems: Problem[];
@@ -58,6 +67,7 @@ export function CodeEditor({ text, problems, selection, onChange }: EditorProps)
       bracketMatching(),
       highlightActiveLine(),
       lintGutter(),
+      typeOverSelection,
       keymap.of([...historyKeymap, ...lintKeymap]),
       EditorView.updateListener.of((update) => update.docChanged && changed.current(update.state.doc.toString())),
     ]);

@@ -1,7 +1,7 @@
 /** The instances of an app or pod and its recent exits, each above the output of one task. */
 import { Badge, ClientTable, type Column, ExternalLink, ServerTable, StatusBadge, Time } from '../components';
 import { useData } from '../data/use-data';
-import { formatTime, shortTaskId } from '../format';
+import { formatTime, shortenIds } from '../format';
 import { href } from '../shell/router';
 import { KillButton } from '../tasks/kill';
 import { OutputButton, OutputPanel, TaskLink } from '../tasks/output';
@@ -96,7 +96,7 @@ export function Exits({ service: { frameworkId, lastExits } }: { service: Servic
   const columns: Column<Exit>[] = [
     { id: 'task', title: 'Task', value: (exit) => exit.taskId, cell: (exit) => <TaskLink frameworkId={frameworkId} {...exit} /> },
     { id: 'state', title: 'Status', value: (exit) => exit.state, cell: (exit) => <StatusBadge status={exit.state} /> },
-    { id: 'cause', title: 'Cause', value: (exit) => exit.sentence.replace(exit.taskId, shortTaskId) },
+    { id: 'cause', title: 'Cause', value: (exit) => shortenIds(exit.sentence) },
     { id: 'at', title: 'Exited', value: (exit) => exit.at, cell: (exit) => <Time iso={exit.at} /> },
     { id: 'actions', title: 'Actions', numeric: true, cell: (exit) => <OutputButton {...exit} /> },
   ];

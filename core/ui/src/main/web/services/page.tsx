@@ -44,10 +44,13 @@ export function ServicePage({ id }: { id: string }) {
 
 function Summary({ service: { kind, current, outdated, instances, role, version } }: { service: Service }) {
   const ready = [current, outdated].reduce((sum, { running = 0, healthy = 0 }) => sum + running + healthy, 0);
+  const count =
+    ready > instances
+      ? `${plural(ready, 'instance')} ready, ${formatNumber(instances)} wanted`
+      : `${formatNumber(ready)} of ${plural(instances, 'instance')} ready`;
   return (
     <>
-      {KINDS[kind].title} · {formatNumber(ready)} of {plural(instances, 'instance')} ready · <a href={href(['roles', role])}>role {role}</a>{' '}
-      · changed <Time iso={version} />
+      {KINDS[kind].title} · {count} · <a href={href(['roles', role])}>role {role}</a> · changed <Time iso={version} />
     </>
   );
 }

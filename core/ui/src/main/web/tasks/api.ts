@@ -39,8 +39,7 @@ export async function readChunk(place: Place, path: string, offset: number, leng
 /** Saves a file up to its present size. A plain link would not carry the access token. */
 export async function download(place: Place, path: string): Promise<void> {
   const { offset: first, fileSize } = await readChunk(place, path, 0, 1);
-  if (fileSize - first > DOWNLOAD_BYTES_MAX)
-    throw new Error('The console downloads files of up to 1 GiB. Use the command line for this one.');
+  if (fileSize - first > DOWNLOAD_BYTES_MAX) throw new Error('The console downloads files of up to 1 GiB. Copy this file from the agent.');
   const parts: Blob[] = [];
   for (let next = first; next < fileSize;) {
     const { offset, bytes } = await readChunk(place, path, next, fileSize - next);

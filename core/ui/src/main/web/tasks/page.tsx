@@ -101,6 +101,12 @@ function Details({ task }: { task: TaskDetail }) {
   );
 }
 
+function describeEvent({ state, healthy, message }: TaskEvent): string {
+  if (message) return message;
+  if (state !== 'TASK_RUNNING') return `The task's status changed to ${humanize(state)}.`;
+  return healthy === undefined ? 'The task is running.' : `The health check ${healthy ? 'passed' : 'failed'}.`;
+}
+
 function Events({ events }: { events: TaskEvent[] }) {
   const columns: Column<TaskEvent>[] = [
     {
@@ -120,7 +126,7 @@ function Events({ events }: { events: TaskEvent[] }) {
       value: (event) => event.state,
       cell: (event) => <StatusBadge status={event.healthy === false && event.state === 'TASK_RUNNING' ? 'unhealthy' : event.state} />,
     },
-    { id: 'message', title: 'Event', value: (event) => event.message },
+    { id: 'message', title: 'Event', value: describeEvent },
     { id: 'reason', title: 'Details', value: (event) => [event.exit, humanize(event.reason ?? '')].filter(Boolean).join(', ') },
   ];
   return (

@@ -16,18 +16,10 @@ function createElement(tag: string): HTMLElement {
   return element;
 }
 
-const documentOverride = new Proxy(document, {
-  get(target, name) {
-    const value: unknown = name === 'createElement' ? createElement : Reflect.get(target, name);
-    return typeof value === 'function' ? value.bind(target) : value;
-  },
-});
-
 /** The terminal follows the size of its parent until it is disposed. */
 export function openTerminal(parent: HTMLElement): Terminal {
   const { backgroundColor: background, color: foreground } = getComputedStyle(parent.parentElement!);
   const terminal = new Terminal({
-    documentOverride,
     fontFamily: cssToken('--mono'),
     fontSize: 13,
     scrollback: 5_000,
@@ -37,13 +29,12 @@ export function openTerminal(parent: HTMLElement): Terminal {
   const observer = new ResizeObserver(() => fit.fit());
   terminal.loadAddon(fit);
   terminal.loadAddon({ activate: () => observer.observe(parent), dispose: () => observer.disconnect() });
-  // The scrollbar's style element ignores documentOverride.
-  Object.assign(document, { createElement });
-  try {
-    terminal.open(parent);
-  } finally {
-    Reflect.deleteProperty(document, 'createElement');
-  }
+  // Parts of xterm.js ignore its documentOverride option, so the real document is patched while the terminal exists.
+  terminal.loadAddon({
+    activate: () => Object.assign(document, { createElement }),
+    dispose: () => Reflect.deleteProperty(document, 'createElement'),
+  });
+  terminal.open(parent);
   fit.fit();
   return terminal;
 }

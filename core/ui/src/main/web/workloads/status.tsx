@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { Notice, StatusBadge, type Tone } from '../components';
 import { withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatTime } from '../format';
+import { formatTime, shortenIds } from '../format';
 import type { WorkloadPage } from '../schema';
 
 /** The status that the lists show for a workload. */
@@ -19,7 +19,7 @@ export function Reasons({ tone, sentences, children }: { tone: Tone; sentences: 
       <div class="row" data-testid="why">
         <div class="spacer">
           {sentences.map((sentence) => (
-            <p>{sentence.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime)}</p>
+            <p>{shortenIds(sentence).replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime)}</p>
           ))}
         </div>
         {children}
