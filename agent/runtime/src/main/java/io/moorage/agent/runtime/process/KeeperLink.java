@@ -26,6 +26,9 @@ final class KeeperLink implements AutoCloseable {
     private final Runnable lost;
     private @Nullable KeeperClient client;
     private @Nullable Listener listener;
+    /** A keeper that was started but has not accepted a connection yet. */
+    private @Nullable KeeperProcess keeper;
+
     private boolean closed;
 
     /**
@@ -75,14 +78,20 @@ final class KeeperLink implements AutoCloseable {
         try {
             var running = KeeperClient.connect(config.keeperDirectory(), connecting, config.keeperDeadline());
             logCapabilities(running);
+            keeper = null;
             return running;
         } catch (KeeperUnavailableException e) {
             LOG.debug("No keeper is listening yet: {}", e.getMessage());
         }
         try {
-            var keeper = KeeperProcess.start(config.javaHome(), config.keeperClasspath(), config.keeperDirectory());
-            LOG.info("Started keeper {} in '{}'.", keeper.pid(), config.keeperDirectory());
-            return keeper.connect(connecting, config.keeperDeadline());
+            // On an overloaded host, another JVM would only slow down the one that is still starting.
+            if (keeper == null || keeper.onExit().isDone()) {
+                keeper = KeeperProcess.start(config.javaHome(), config.keeperClasspath(), config.keeperDirectory());
+                LOG.info("Started keeper {} in '{}'.", keeper.pid(), config.keeperDirectory());
+            }
+            var connected = keeper.connect(connecting, config.keeperDeadline());
+            keeper = null;
+            return connected;
         } catch (KeeperUnavailableException e) {
             throw e;
         } catch (IOException e) {

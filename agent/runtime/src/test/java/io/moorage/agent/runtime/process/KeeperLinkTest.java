@@ -1,0 +1,45 @@
+package io.moorage.agent.runtime.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.agent.keeper.KeeperUnavailableException;
+import io.moorage.agent.runtime.HostUsers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KeeperLinkTest {
+    @Test
+    void shouldWaitForASlowKeeperInsteadOfStartingMore(@TempDir Path home) throws Exception {
+        var java = Files.createDirectory(home.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nexec /usr/bin/tail -f \"$0\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        var config = new ProcessConfig(
+                home.resolve("k"),
+                home,
+                List.of(),
+                1,
+                Duration.ofMillis(50),
+                OptionalLong.empty(),
+                HostUsers.agentAlone());
+        var before = ProcessHandle.current().children().toList();
+
+        try (var link = new KeeperLink(config, task -> {}, task -> {}, () -> {})) {
+            for (int attempt = 0; attempt < 3; attempt++) {
+                assertThatThrownBy(link::client).isInstanceOf(KeeperUnavailableException.class);
+            }
+        }
+
+        var started = ProcessHandle.current()
+                .children()
+                .filter(child -> !before.contains(child))
+                .toList();
+        started.forEach(ProcessHandle::destroyForcibly);
+        assertThat(started).hasSize(1);
+    }
+}
