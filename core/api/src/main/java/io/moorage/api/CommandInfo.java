@@ -28,7 +28,7 @@ public record CommandInfo(
         uris = uris == null ? List.of() : List.copyOf(uris);
         user = user == null ? Optional.empty() : user;
         arguments = List.copyOf(arguments);
-        environment = Texts.copyOf(environment);
+        environment = SortedArrayMap.copyOf(environment);
     }
 
     /** Creates a command that fetches no files and runs as the agent's user. */

@@ -21,7 +21,7 @@ public record DiscoveryInfo(
         SortedMap<String, String> labels) {
     public DiscoveryInfo {
         ports = List.copyOf(ports);
-        labels = Texts.copyOf(labels);
+        labels = SortedArrayMap.copyOf(labels);
     }
 
     /** The scope in which a task or port should be discoverable. */
@@ -43,7 +43,7 @@ public record DiscoveryInfo(
             Optional<Visibility> visibility,
             SortedMap<String, String> labels) {
         public Port {
-            labels = Texts.copyOf(labels);
+            labels = SortedArrayMap.copyOf(labels);
         }
     }
 }

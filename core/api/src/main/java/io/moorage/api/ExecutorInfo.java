@@ -29,7 +29,7 @@ public record ExecutorInfo(
     public static final int MESSAGE_BYTES_MAX = 1024 * 1024;
 
     public ExecutorInfo {
-        labels = Texts.copyOf(labels);
+        labels = SortedArrayMap.copyOf(labels);
     }
 
     /** Returns an executor that runs as a process. */

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 /** The custom executor of a task, with the data and labels that it attached to a status. */
 public record ExecutorReport(ExecutorId executorId, Blob data, SortedMap<String, String> labels) {
     public ExecutorReport {
-        labels = Texts.copyOf(labels);
+        labels = SortedArrayMap.copyOf(labels);
     }
 
     /** Returns a report without data or labels. */

@@ -18,7 +18,7 @@ public record NamedNetwork(String name, SortedMap<String, String> labels) {
                     "Invalid network name '%s': use up to 128 letters, digits, '_', '.' and '-', starting with a letter or digit."
                             .formatted(name));
         }
-        labels = Texts.copyOf(labels);
+        labels = SortedArrayMap.copyOf(labels);
     }
 
     public static NamedNetwork of(String name) {

@@ -31,11 +31,13 @@ public final class ResourceRules {
                             RESOURCES_MAX,
                             resources.byName().size() + resources.special().size()));
         }
-        return resources.stream()
-                .map(ResourceRules::problem)
-                .flatMap(Optional::stream)
-                .findFirst()
-                .or(() -> doubledVolume(resources));
+        for (var resource : resources.stream().toList()) {
+            var problem = problem(resource);
+            if (problem.isPresent()) {
+                return problem;
+            }
+        }
+        return resources.special().isEmpty() ? Optional.empty() : doubledVolume(resources);
     }
 
     /** Returns the reason a task cannot use these otherwise valid resources, or empty if it can. */
@@ -63,7 +65,8 @@ public final class ResourceRules {
     }
 
     private static Optional<String> value(Resource resource) {
-        if (!NAME.matcher(resource.name()).matches()) {
+        if (!Resources.BUILT_IN.contains(resource.name())
+                && !NAME.matcher(resource.name()).matches()) {
             return Optional.of("its name must contain only letters, digits, '_', '.', '-' and '/'");
         }
         return switch (resource.value()) {

@@ -4,7 +4,6 @@ import io.moorage.api.Value.Ranges;
 import io.moorage.api.Value.Scalar;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,19 +44,14 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     public static final Resources NONE = new Resources(new TreeMap<>());
 
     public Resources {
-        var kept = new TreeMap<>(byName); // sorted already, so that it takes no search
-        boolean someEmpty = false;
-        for (var entry : kept.entrySet()) {
-            Resource.requireAmount(entry.getKey(), entry.getValue());
-            someEmpty |= ValueArithmetic.isEmpty(entry.getValue());
-        }
-        if (someEmpty) {
-            kept.values().removeIf(ValueArithmetic::isEmpty);
-        }
+        var given = SortedArrayMap.copyOf(byName);
+        given.forEach(Resource::requireAmount);
+        byName = given.without(ValueArithmetic::isEmpty);
         // Bundles that were stored before there were kinds have no such field, and a codec then gives null.
         if (special == null || special.isEmpty()) {
             special = List.of();
         } else {
+            var kept = new TreeMap<>(byName);
             var others = new ArrayList<Resource>();
             for (var resource : special) {
                 if (resource.kind().equals(ResourceKind.PLAIN)) {
@@ -68,12 +62,16 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
             }
             special = SpecialArithmetic.canonical(others);
             requireOneShape(kept, special);
+            byName = SortedArrayMap.copyOf(kept);
         }
-        byName = Collections.unmodifiableSortedMap(kept);
     }
 
     public Resources(SortedMap<String, Value> byName) {
         this(byName, List.of());
+    }
+
+    private SortedArrayMap<Value> amounts() {
+        return SortedArrayMap.copyOf(byName);
     }
 
     private static void put(TreeMap<String, Value> kept, String name, Value value) {
@@ -99,7 +97,11 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
 
     /** Returns plain resources with {@code cpus} in cores, and {@code memMib} and {@code diskMib} in MiB. */
     public static Resources of(double cpus, double memMib, double diskMib) {
-        return of(Map.of(CPUS, Scalar.of(cpus), MEM, Scalar.of(memMib), DISK, Scalar.of(diskMib)));
+        var amounts = new TreeMap<String, Value>();
+        amounts.put(CPUS, Scalar.of(cpus));
+        amounts.put(MEM, Scalar.of(memMib));
+        amounts.put(DISK, Scalar.of(diskMib));
+        return new Resources(amounts);
     }
 
     /** Returns the sum of the given resources, which may be of any kind. */
@@ -147,16 +149,13 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         if (other.isEmpty()) {
             return this;
         }
-        var rest = new TreeMap<>(byName);
         other.byName.forEach((name, value) -> {
-            var mine = rest.get(name);
-            if (mine != null) {
-                rest.put(name, ValueArithmetic.minus(name, mine, value));
-            } else if (value instanceof Scalar) {
+            if (value instanceof Scalar && !byName.containsKey(name)) {
                 throw new IllegalArgumentException(
                         "Resource '%s' must not be negative: cannot subtract %s from 0.".formatted(name, value));
             }
         });
+        var rest = amounts().combine(other.amounts(), ValueArithmetic::minus);
         return new Resources(rest, SpecialArithmetic.minus(special, other.special));
     }
 
@@ -169,9 +168,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         if (other.isEmpty()) {
             return this;
         }
-        var rest = new TreeMap<>(byName);
-        other.byName.forEach((name, value) ->
-                rest.computeIfPresent(name, (same, mine) -> ValueArithmetic.minusUpTo(name, mine, value)));
+        var rest = amounts().combine(other.amounts(), ValueArithmetic::minusUpTo);
         return new Resources(rest, SpecialArithmetic.minusUpTo(special, other.special));
     }
 
@@ -202,9 +199,10 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
      * match.
      */
     public boolean contains(Resources other) {
-        for (var entry : other.byName.entrySet()) {
-            var mine = byName.get(entry.getKey());
-            if (mine == null || !ValueArithmetic.contains(mine, entry.getValue())) {
+        var wanted = other.amounts();
+        for (int i = 0; i < wanted.size(); i++) {
+            var mine = byName.get(wanted.nameAt(i));
+            if (mine == null || !ValueArithmetic.contains(mine, wanted.valueAt(i))) {
                 return false;
             }
         }
@@ -219,8 +217,7 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         if (!special.isEmpty()) {
             return flattened().scalars();
         }
-        var kept = new TreeMap<>(byName);
-        kept.values().removeIf(value -> !(value instanceof Scalar));
+        var kept = amounts().without(value -> !(value instanceof Scalar));
         return kept.size() == byName.size() ? this : new Resources(kept);
     }
 
@@ -254,6 +251,9 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
     /** Returns the resources whose kind matches the predicate. */
     public Resources filter(Predicate<ResourceKind> wanted) {
         boolean plain = byName.isEmpty() || wanted.test(ResourceKind.PLAIN);
+        if (special.isEmpty()) {
+            return plain ? this : NONE;
+        }
         var kept = special.stream()
                 .filter(resource -> wanted.test(resource.kind()))
                 .toList();

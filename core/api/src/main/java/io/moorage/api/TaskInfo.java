@@ -47,7 +47,7 @@ public record TaskInfo(
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
-        labels = Texts.copyOf(labels);
+        labels = SortedArrayMap.copyOf(labels);
         // What was written before tasks said these leaves them out, and a codec then gives null.
         discovery = discovery == null ? Optional.empty() : discovery;
         maxCompletionTime = maxCompletionTime == null ? Optional.empty() : maxCompletionTime;
@@ -164,7 +164,7 @@ public record TaskInfo(
 
     /** Returns a copy with the given resources. */
     public TaskInfo with(Resources others) {
-        return toBuilder().resources(others).build();
+        return others.equals(resources) ? this : toBuilder().resources(others).build();
     }
 
     /** Returns a copy with the given maximum completion time and check. */

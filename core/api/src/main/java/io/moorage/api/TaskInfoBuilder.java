@@ -149,7 +149,7 @@ public final class TaskInfoBuilder {
 
     /** Sets all health checks. The task is healthy while all of them pass. */
     public TaskInfoBuilder healthChecks(List<HealthCheck> all) {
-        healthCheck = all.stream().findFirst();
+        healthCheck = all.isEmpty() ? Optional.empty() : Optional.of(all.getFirst());
         additionalHealthChecks = all.size() < 2 ? List.of() : List.copyOf(all.subList(1, all.size()));
         return this;
     }

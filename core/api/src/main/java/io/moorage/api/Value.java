@@ -44,7 +44,7 @@ public sealed interface Value {
     @TypeName("Ranges")
     record Ranges(List<Range> ranges) implements Value {
         public Ranges {
-            ranges = coalesce(ranges);
+            ranges = isCoalesced(ranges) ? List.copyOf(ranges) : coalesce(ranges);
         }
 
         public static Ranges of(long begin, long end) {
@@ -53,7 +53,22 @@ public sealed interface Value {
 
         /** Returns the number of integers in the ranges. */
         public long count() {
-            return ranges.stream().mapToLong(Range::count).sum();
+            long count = 0;
+            for (var range : ranges) {
+                count += range.count();
+            }
+            return count;
+        }
+
+        private static boolean isCoalesced(List<Range> ranges) {
+            long beginMin = 0;
+            for (var range : ranges) {
+                if (range.begin() < beginMin) {
+                    return false;
+                }
+                beginMin = range.end() + 2;
+            }
+            return true;
         }
 
         private static List<Range> coalesce(List<Range> ranges) {

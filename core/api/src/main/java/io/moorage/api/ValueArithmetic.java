@@ -89,7 +89,7 @@ final class ValueArithmetic {
 
     /** Both lists are sorted and disjoint, so one pass over them is enough. */
     private static List<Range> subtract(Ranges left, Ranges right) {
-        var rest = new ArrayList<Range>();
+        var rest = new ArrayList<Range>(left.ranges().size() + 1);
         int next = 0;
         for (var range : left.ranges()) {
             long begin = range.begin();
@@ -106,7 +106,7 @@ final class ValueArithmetic {
                 begin = Math.max(begin, cut.end() + 1);
             }
             if (begin <= range.end()) {
-                rest.add(new Range(begin, range.end()));
+                rest.add(begin == range.begin() ? range : new Range(begin, range.end()));
             }
         }
         return rest;

@@ -37,10 +37,12 @@ final class AgentUpdatesHandler implements Handler<AgentUpdates> {
 
     private static void handle(
             View view, Result.Draft draft, Set<TaskKey> settled, long session, AgentId agentId, StatusUpdate update) {
-        var key = new TaskKey(update.frameworkId(), update.status().taskId());
+        var decoded = new TaskKey(update.frameworkId(), update.status().taskId());
+        var key = view.task(decoded, agentId).map(LiveTask::key).orElse(decoded);
         var preemption =
                 Optional.ofNullable(view.decided().killIntents().get(key)).flatMap(KillIntent::preemption);
-        var heard = Statuses.heard(update.status(), view.partitionAware(update.frameworkId()));
+        var heard = Statuses.heard(
+                Statuses.sharingIds(update.status(), key.taskId(), agentId), view.partitionAware(update.frameworkId()));
         var status = preemption.map(why -> Statuses.preempted(heard, why)).orElse(heard);
         if (view.framework(key.frameworkId()).isEmpty()) {
             // It was torn down: nobody is to be told.

@@ -55,6 +55,24 @@ final class Statuses {
                         .map(report -> new ExecutorReport(report.executorId(), Blob.EMPTY, report.labels())));
     }
 
+    /** Returns an equal status with the master's own ID objects, so that the decoded copies are not retained. */
+    static TaskStatus sharingIds(TaskStatus status, TaskId taskId, AgentId agentId) {
+        return new TaskStatus(
+                taskId,
+                status.state(),
+                status.source(),
+                status.reason(),
+                status.message(),
+                status.agentId().map(id -> id.equals(agentId) ? agentId : id),
+                status.timestamp(),
+                status.uuid(),
+                status.healthy(),
+                status.exit(),
+                status.container(),
+                status.check(),
+                status.executor());
+    }
+
     /** What an agent says, in words that the framework knows: its tasks that were killed to drain a host are killed to it. */
     static TaskStatus heard(TaskStatus status, boolean partitionAware) {
         if (partitionAware || status.state() != TaskState.TASK_GONE_BY_OPERATOR) {

@@ -147,7 +147,7 @@ final class LiveDraft {
         }
         var draft = new AgentDraft(agent.get());
         var changed = change.apply(draft, task.get());
-        draft.tasks = changed.isPresent() ? draft.tasks.plus(key, changed.get()) : draft.tasks.minus(key);
+        draft.tasks = changed.isPresent() ? draft.tasks.plus(task.get().key(), changed.get()) : draft.tasks.minus(key);
         putAgent(draft.build());
     }
 

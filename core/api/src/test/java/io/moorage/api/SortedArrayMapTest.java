@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class TextsTest {
+class SortedArrayMapTest {
     @Test
     void shouldBeTheMapThatItWasMadeOf() {
         var random = new Random(1);
@@ -21,7 +21,7 @@ class TextsTest {
             }
 
             // when
-            var texts = Texts.copyOf(map);
+            var texts = SortedArrayMap.copyOf(map);
 
             // then
             assertThat(texts).isEqualTo(map).hasSameHashCodeAs(map).hasToString(map.toString());
@@ -43,15 +43,15 @@ class TextsTest {
     void shouldNotChange() {
         // given
         var map = new TreeMap<>(Map.of("a", "b"));
-        var texts = Texts.copyOf(map);
+        var texts = SortedArrayMap.copyOf(map);
 
         // when
         map.put("a", "c");
 
         // then
         assertThat(texts).containsEntry("a", "b");
-        assertThat(Texts.copyOf(texts)).isSameAs(texts);
+        assertThat(SortedArrayMap.copyOf(texts)).isSameAs(texts);
         assertThatThrownBy(() -> texts.put("d", "e")).isInstanceOf(UnsupportedOperationException.class);
-        assertThatThrownBy(() -> Texts.copyOf(Map.of()).firstKey()).isInstanceOf(NoSuchElementException.class);
+        assertThatThrownBy(() -> SortedArrayMap.copyOf(Map.of()).firstKey()).isInstanceOf(NoSuchElementException.class);
     }
 }
