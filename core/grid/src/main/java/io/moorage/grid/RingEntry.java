@@ -3,14 +3,17 @@ package io.moorage.grid;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.change.Change;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
  * The changes of turns that were released together. A reader can place it without decoding a change: a version, then term,
@@ -21,7 +24,16 @@ import java.util.List;
  * @param command the last command of the registry that it includes, and includes whole
  */
 public record RingEntry(long term, long after, long through, long command, List<EncodedTurn> turns) {
-    private static final int VERSION = 1;
+    private static final int PLAIN_VERSION = 1;
+
+    /** The version whose turns are deflated. */
+    private static final int VERSION = 2;
+
+    /** The ring limits the number of entries, and a burst of launches makes entries of megabytes. */
+    private static final int DEFLATE_BYTES_MIN = 8 * 1024;
+
+    private static final int HEADER_BYTES = 1 + 4 * Long.BYTES;
+
     private static final RecordCodec<Changes> CHANGES = RecordCodec.cbor(Changes.class);
 
     /** One turn's changes as bytes. */
@@ -48,22 +60,43 @@ public record RingEntry(long term, long after, long through, long command, List<
     }
 
     public byte[] encode() {
+        var body = ByteBuffer.allocate(turns.stream()
+                .mapToInt(turn -> Long.BYTES + Integer.BYTES + turn.bytes().length)
+                .sum());
+        turns.forEach(
+                turn -> body.putLong(turn.number()).putInt(turn.bytes().length).put(turn.bytes()));
+        boolean plain = body.capacity() < DEFLATE_BYTES_MIN;
+        var stored = plain ? body.array() : deflate(body.array());
+        return ByteBuffer.allocate(HEADER_BYTES + stored.length)
+                .put((byte) (plain ? PLAIN_VERSION : VERSION))
+                .putLong(term)
+                .putLong(after)
+                .putLong(through)
+                .putLong(command)
+                .put(stored)
+                .array();
+    }
+
+    private static byte[] deflate(byte[] body) {
         var bytes = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(bytes)) {
-            out.writeByte(VERSION);
-            out.writeLong(term);
-            out.writeLong(after);
-            out.writeLong(through);
-            out.writeLong(command);
-            for (var turn : turns) {
-                out.writeLong(turn.number());
-                out.writeInt(turn.bytes().length);
-                out.write(turn.bytes());
-            }
+        var deflater = new Deflater(Deflater.BEST_SPEED);
+        try (var out = new DeflaterOutputStream(bytes, deflater, DEFLATE_BYTES_MIN)) {
+            out.write(body);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            deflater.end();
         }
         return bytes.toByteArray();
+    }
+
+    private static ByteBuffer inflateBody(byte[] entry) throws CodecException {
+        try (var in =
+                new InflaterInputStream(new ByteArrayInputStream(entry, HEADER_BYTES, entry.length - HEADER_BYTES))) {
+            return ByteBuffer.wrap(in.readAllBytes());
+        } catch (IOException e) {
+            throw new CodecException("A ring buffer entry is truncated or corrupt.", e);
+        }
     }
 
     /**
@@ -85,6 +118,9 @@ public record RingEntry(long term, long after, long through, long command, List<
             long after = in.getLong();
             long through = in.getLong();
             long command = in.getLong();
+            if (version == VERSION) {
+                in = inflateBody(bytes);
+            }
             var turns = new ArrayList<EncodedTurn>();
             while (in.hasRemaining()) {
                 long number = in.getLong();
