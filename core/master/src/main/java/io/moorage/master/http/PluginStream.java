@@ -7,6 +7,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,6 +19,7 @@ final class PluginStream implements ResponseStream {
     private static final long TOTAL_BYTES_MAX = 64L * 1024 * 1024;
 
     private static final long SHARE_BYTES = 64 * 1024;
+    private static final int CHUNK_BYTES = 16 * 1024;
 
     /** The memory that a queued write needs besides its data. */
     private static final int WRITE_OVERHEAD_BYTES = 96;
@@ -30,6 +32,10 @@ final class PluginStream implements ResponseStream {
     private final AtomicLong totalBytes;
     private final Consumer<CloseCause> onClosed;
     private final List<Runnable> beforeStart = new ArrayList<>();
+
+    /** The writes that the event loop has yet to take. Unlike the other state, it is guarded by its own monitor. */
+    private final List<byte[]> incoming = new ArrayList<>();
+
     private long bufferedBytes;
     private long heartbeat = -1;
     private boolean atLineStart = true;
@@ -63,7 +69,30 @@ final class PluginStream implements ResponseStream {
 
     @Override
     public void write(byte[] data) {
-        context.runOnContext(nothing -> append(data));
+        synchronized (incoming) {
+            incoming.add(data);
+            if (incoming.size() == 1) {
+                context.runOnContext(nothing -> appendIncoming());
+            }
+        }
+    }
+
+    /** Joins small writes, because each costs a system call. */
+    private void appendIncoming() {
+        List<byte[]> writes;
+        synchronized (incoming) {
+            writes = List.copyOf(incoming);
+            incoming.clear();
+        }
+        var joined = new ByteArrayOutputStream();
+        for (var data : writes) {
+            joined.writeBytes(data);
+            if (joined.size() >= CHUNK_BYTES) {
+                append(joined.toByteArray());
+                joined.reset();
+            }
+        }
+        append(joined.toByteArray());
     }
 
     @Override

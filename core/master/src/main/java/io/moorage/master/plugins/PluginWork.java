@@ -15,10 +15,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for one plugin's thread: in order, but offers overtake status updates, so that a burst of launches does not wait for what its first
- * tasks have to say. Where too much waits to go on for long, nothing is overtaken until it is less.
+ * The queue of one plugin's thread. Events keep their order, except that offers overtake a few status updates.
  */
 final class PluginWork {
+    /** With a longer queue, offers wait their turn, or a burst of launches would hold up all of its status updates. */
+    static final int OVERTAKEN_MAX = 100;
+
     private final LinkedBlockingQueue<Item> items = new LinkedBlockingQueue<>();
     /** Those in {@link #items} that have overtaken nothing yet; guarded by itself. */
     private final ArrayDeque<DeliverOffers> offers = new ArrayDeque<>();
@@ -160,7 +162,7 @@ final class PluginWork {
                 return offers.peek() == some ? offers.poll() : null;
             }
         }
-        if (items.size() < PluginHostConfig.EVENTS_LASTING_MAX
+        if (items.size() < OVERTAKEN_MAX
                 && item instanceof DeliverEvent waits
                 && waits.event() instanceof SchedulerEvent.Update) {
             synchronized (offers) {

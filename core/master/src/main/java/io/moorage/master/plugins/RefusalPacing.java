@@ -28,12 +28,17 @@ final class RefusalPacing {
     record Paced(Batch now, Batch postponed) {}
 
     Paced pace(Batch batch, Instant at) {
-        boolean revives = batch.calls().stream().anyMatch(SchedulerCall.Revive.class::isInstance);
-        int hasty = batch.calls().stream()
-                .mapToInt(call -> call instanceof SchedulerCall.Decline decline && (revives || hasty(decline))
-                        ? decline.offerIds().size()
-                        : 0)
-                .sum();
+        boolean revives = false;
+        int declined = 0;
+        int briefly = 0;
+        for (var call : batch.calls()) {
+            revives |= call instanceof SchedulerCall.Revive;
+            if (call instanceof SchedulerCall.Decline decline) {
+                declined += decline.offerIds().size();
+                briefly += hasty(decline) ? decline.offerIds().size() : 0;
+            }
+        }
+        int hasty = revives ? declined : briefly;
         if (hasty == 0) {
             return new Paced(batch, Batch.NOTHING);
         }

@@ -105,7 +105,7 @@ class PluginWorkTest {
     void shouldLetNothingOvertakeWhileTooManyWait() throws InterruptedException {
         // given
         var update = new PluginWork.DeliverEvent(INCARNATION, new SchedulerEvent.Update(status()));
-        for (int i = 0; i < PluginHostConfig.EVENTS_LASTING_MAX + 1; i++) {
+        for (int i = 0; i < PluginWork.OVERTAKEN_MAX + 1; i++) {
             work.deliver(update);
         }
         var offers = offers();
