@@ -28,22 +28,29 @@ public final class Turn {
     private final Instant now;
     private final Entropy entropy;
     private final Requester caller;
+    private final int launchesMax;
     private final List<SchedulerCall> calls = new ArrayList<>();
 
     public Turn(Delivery delivery) {
+        this(delivery, RoundLimit.NONE);
+    }
+
+    Turn(Delivery delivery, int launchesMax) {
         this(
                 delivery.now(),
                 delivery.entropy(),
                 delivery.event() instanceof SchedulerEvent.Requested requested
                         ? requested.request().caller()
-                        : Requester.UNRESTRICTED);
+                        : Requester.UNRESTRICTED,
+                launchesMax);
     }
 
     public Turn(Instant time, long randomBits) {
-        this(time, randomBits, Requester.UNRESTRICTED);
+        this(time, randomBits, Requester.UNRESTRICTED, RoundLimit.NONE);
     }
 
-    private Turn(Instant time, long randomBits, Requester caller) {
+    private Turn(Instant time, long randomBits, Requester caller, int launchesMax) {
+        this.launchesMax = launchesMax;
         this.caller = caller;
         // Times are stored and shown in milliseconds; what is compared must be what is stored.
         now = time.truncatedTo(ChronoUnit.MILLIS);
@@ -58,6 +65,14 @@ public final class Turn {
     /** Returns the caller if the event is an HTTP request, and an unrestricted one otherwise. */
     public Requester caller() {
         return caller;
+    }
+
+    /**
+     * Returns the number of tasks at which an offer round stops in this turn. It is {@link Integer#MAX_VALUE} until the
+     * master drops a launch because its offers were taken back.
+     */
+    public int launchesMax() {
+        return launchesMax;
     }
 
     public Entropy entropy() {

@@ -43,6 +43,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     private static final Duration FAILOVER_TIMEOUT = Duration.ofDays(7);
 
     private final Logger log = System.getLogger(getClass().getName());
+    private final RoundLimit roundLimit = new RoundLimit();
 
     /**
      * Describes a framework in role {@code *} with a failover timeout of one week.
@@ -68,7 +69,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
 
     @Override
     public final Batch on(Delivery delivery) {
-        var turn = new Turn(delivery);
+        var turn = new Turn(delivery, roundLimit.launchesMax());
         if (delivery.event() instanceof Requested requested) {
             respond(turn, requested);
         } else {
@@ -78,7 +79,9 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
             on(turn, delivery.event());
         }
         settle(turn);
-        return turn.toBatch();
+        var batch = turn.toBatch();
+        roundLimit.observe(delivery.event(), batch);
+        return batch;
     }
 
     @Override

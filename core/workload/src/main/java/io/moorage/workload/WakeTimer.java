@@ -3,6 +3,8 @@ package io.moorage.workload;
 import io.moorage.api.Experimental;
 import io.moorage.api.scheduler.SchedulerCall.SetTimer;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** A single timer for all of a scheduler's deadlines. It tracks the earliest and is reset only for an earlier one. */
 @Experimental(since = "0.1")
@@ -27,5 +29,16 @@ public final class WakeTimer {
             timerAt = at;
             turn.call(new SetTimer(NAME, at));
         }
+    }
+
+    /** Ensures that the timer is set for the earliest of the deadlines that are present. */
+    public void wakeAtEarliest(Turn turn, List<Optional<Instant>> deadlines) {
+        var earliest = Instant.MAX;
+        for (var deadline : deadlines) {
+            if (deadline.isPresent() && deadline.get().isBefore(earliest)) {
+                earliest = deadline.get();
+            }
+        }
+        wakeAt(turn, earliest);
     }
 }

@@ -617,6 +617,21 @@ class ScenarioTest extends CronScenario {
     }
 
     @Test
+    void shouldLaunchInSmallerRoundsAfterOffersWereTakenBack() {
+        for (int i = 0; i < 300; i++) {
+            create("j" + i, EVERY_MINUTE + ",'cpus':0.0001,'mem':0.001,'disk':0.001");
+        }
+        host.advance(MINUTE);
+        host.voidNextOffers();
+        host.offer();
+        host.advance(Duration.ofSeconds(10));
+
+        host.offer();
+
+        assertThat(host.live()).hasSize(100);
+    }
+
+    @Test
     void shouldKeepBatchesSmallWhenManyJobsAreOverWithTheSameSlot() {
         // given
         var long150 = "j".repeat(150);

@@ -147,7 +147,9 @@ class EventsTest {
         var slow = open("", "");
         slow.stall();
         host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':2000}");
-        host.offer();
+        for (int round = 0; round < 4; round++) {
+            host.offer();
+        }
         host.advance(Duration.ofSeconds(1));
         assertThat(values(fast, "/taskId")).hasSize(2000);
         assertThat(values(open("?event_type=none", firstId(fast)), "/eventType"))

@@ -42,8 +42,9 @@ public final class LaunchQueue<K> {
      */
     public LaunchQueue(Comparator<? super K> order, Function<? super K, Role> roleOf) {
         this.roleOf = roleOf;
-        ready = new TreeSet<>(
-                Comparator.comparing((Entry<K> entry) -> !entry.highPriority).thenComparing(Entry::key, order));
+        ready = new TreeSet<>((a, b) -> a.highPriority == b.highPriority
+                ? order.compare(a.key, b.key)
+                : Boolean.compare(b.highPriority, a.highPriority));
     }
 
     /**

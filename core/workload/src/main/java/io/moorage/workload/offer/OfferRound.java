@@ -96,7 +96,7 @@ public final class OfferRound<K, G, W> {
 
     /** Returns whether the round has reached a limit, so that further launches need another round. */
     public boolean full() {
-        return launched >= LAUNCHES_MAX
+        return launched >= Math.min(LAUNCHES_MAX, turn.launchesMax())
                 || chars >= LAUNCH_CHARS_MAX
                 || recordChars >= RECORD_CHARS_MAX
                 || !placement.hasRoom();

@@ -51,8 +51,9 @@ public final class ScalarDecider<W> implements Decider<W> {
                 ? Verdict.YES
                 : new Verdict.No(
                         reason,
-                        "agent '%s' offers %s %s, but the task needs %s"
-                                .formatted(offer.agentId().value(), new Scalar(free), unit, need),
+                        // Concatenated, because a full cluster builds this for every pair of workload and agent.
+                        "agent '" + offer.agentId().value() + "' offers " + new Scalar(free) + " " + unit
+                                + ", but the task needs " + need,
                         1 - (double) free / need.thousandths());
     }
 }

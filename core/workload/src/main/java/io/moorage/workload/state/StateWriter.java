@@ -39,6 +39,9 @@ public final class StateWriter {
     }
 
     public void flush(Turn turn) {
+        if (unflushed.isEmpty()) {
+            return;
+        }
         unflushed.forEach((key, value) ->
                 turn.call(value.isPresent() ? new Put(key, value.get().get()) : new Delete(key)));
         unflushed = new LinkedHashMap<>();

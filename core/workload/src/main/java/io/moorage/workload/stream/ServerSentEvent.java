@@ -13,14 +13,23 @@ import java.nio.charset.StandardCharsets;
 @Experimental(since = "0.2")
 public record ServerSentEvent(Role role, String type, String id, String data) {
     public ServerSentEvent {
-        if ((type + id).chars().anyMatch(Character::isISOControl)) {
+        if (hasControl(type) || hasControl(id)) {
             throw new IllegalArgumentException("An event's type and ID must not contain control characters.");
         }
     }
 
     byte[] encode() {
         var text = (id.isEmpty() ? "" : "id: " + id + "\n") + "event: " + type + "\ndata: "
-                + data.replaceAll("\r\n|\r|\n", "\ndata: ") + "\n\n";
+                + data.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\ndata: ") + "\n\n";
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static boolean hasControl(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -73,6 +73,11 @@ public final class InstanceTracker<G, I extends LaunchedTask> {
         return Collections.unmodifiableCollection(instances.values());
     }
 
+    /** Returns the number of the owner's instances. */
+    public int count(G of) {
+        return byOwner.getOrDefault(of, Map.of()).size();
+    }
+
     /** Returns a copy of the owner's instances. */
     public List<I> of(G of) {
         return List.copyOf(byOwner.getOrDefault(of, Map.of()).values());

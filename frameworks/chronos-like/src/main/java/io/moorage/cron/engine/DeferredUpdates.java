@@ -6,7 +6,9 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.task.StatusUpdates;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,23 +16,33 @@ import java.util.Optional;
  * does not delay the last. Agents resend updates until they are acknowledged, so a failover loses none.
  */
 final class DeferredUpdates {
-    private static final Duration DELAY_MAX = Duration.ofSeconds(2);
+    /** How long a burst continues after a round that reached its limit. */
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
+
+    /** The limit for a whole burst, below the time after which agents resend an update. */
+    private static final Duration DELAY_MAX = Duration.ofSeconds(6);
+
     private static final int RELEASED_PER_TURN_MAX = 500;
 
     private final StatusUpdates<Instance> updates;
     private final LinkedHashMap<TaskId, TaskStatus> deferred = new LinkedHashMap<>();
+    private Instant burstStart = Instant.MIN;
     private Optional<Instant> burstDeadline = Optional.empty();
 
     DeferredUpdates(StatusUpdates<Instance> updates) {
         this.updates = updates;
     }
 
-    /** Starts a burst if an offer round reached its launch limit, and ends it once every run has launched. */
+    /** Starts or extends a burst if an offer round reached its launch limit, and ends it once every run has launched. */
     void roundEnded(Turn turn, boolean full, boolean allLaunched) {
         if (allLaunched || (!full && !inBurst(turn))) {
             burstDeadline = Optional.empty();
-        } else if (burstDeadline.isEmpty()) {
-            burstDeadline = Optional.of(turn.now().plus(DELAY_MAX));
+        } else if (full) {
+            if (burstDeadline.isEmpty()) {
+                burstStart = turn.now();
+            }
+            burstDeadline =
+                    Optional.of(Collections.min(List.of(turn.now().plus(PAUSE_MAX), burstStart.plus(DELAY_MAX))));
         }
     }
 

@@ -10,13 +10,11 @@ import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The end of every turn: slots are decided, what takes too long is ended, offers are wanted or not, one timer is set. */
 final class Steering implements EventDispatcher.Planner {
@@ -112,20 +110,19 @@ final class Steering implements EventDispatcher.Planner {
     }
 
     private void setTimer(Turn turn) {
-        var wakeAt = Stream.of(
+        var reconcileAt = state.outdatedRuns().isEmpty() && !state.backfills().anyWoken()
+                ? reconciliation.wakeAt(turn.now())
+                : turn.now();
+        timer.wakeAtEarliest(
+                turn,
+                List.of(
                         slots.first(),
                         state.queue().nextReady(),
                         deadlines.first(),
                         deferred.wakeAt(turn),
                         demand.nextRevival(),
                         state.lateness().first(),
-                        state.outbox().wakeAt())
-                .flatMap(Optional::stream)
-                .min(Instant::compareTo)
-                .orElse(Instant.MAX);
-        var reconcileAt = state.outdatedRuns().isEmpty() && !state.backfills().anyWoken()
-                ? reconciliation.wakeAt(turn.now())
-                : turn.now();
-        timer.wakeAt(turn, wakeAt.isBefore(reconcileAt) ? wakeAt : reconcileAt);
+                        state.outbox().wakeAt(),
+                        Optional.of(reconcileAt)));
     }
 }

@@ -133,6 +133,9 @@ final class AppPlanner {
 
     /** Stops the old instances that do not work, and as many others as the floor allows. */
     private void replace(List<Instance> old, List<Instance> current, int floor) {
+        if (old.isEmpty()) {
+            return;
+        }
         var working = select(old, Instance::works);
         stop.addAll(select(old, instance -> !instance.works()));
         int spare = working.size() + select(current, this::available).size() - floor;
@@ -199,6 +202,12 @@ final class AppPlanner {
     }
 
     private static List<Instance> select(List<Instance> instances, Predicate<Instance> test) {
-        return instances.stream().filter(test).toList();
+        var selected = new ArrayList<Instance>(instances.size());
+        for (var instance : instances) {
+            if (test.test(instance)) {
+                selected.add(instance);
+            }
+        }
+        return selected;
     }
 }

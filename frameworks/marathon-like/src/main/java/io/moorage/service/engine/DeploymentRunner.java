@@ -11,7 +11,9 @@ import io.moorage.service.model.Rollout;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,7 +48,7 @@ final class DeploymentRunner {
             deadlines.set(id, Optional.empty());
             return planner.map(AppPlanner::rolling).orElseGet(() -> Plan.removal(state.instances(id)));
         }
-        var step = deployment.step(id);
+        var step = state.stepOf(id).orElseThrow();
         var known = Optional.ofNullable(tracked.get(id))
                 .filter(earlier -> earlier.deploymentId.equals(deployment.id()))
                 .orElseGet(() -> new Tracked(deployment.id(), serving(step), Progress.NONE));
@@ -83,8 +85,15 @@ final class DeploymentRunner {
                 .or(() -> before);
     }
 
+    /** Advances the deployments of the apps that were just planned. Only an app at its goal can advance one. */
+    void advance(List<AppId> planned) {
+        var arrived = new ArrayList<>(planned);
+        arrived.removeIf(id -> !progress(id).reached() && !progress(id).complete());
+        state.locking(arrived).forEach(this::advance);
+    }
+
     /** Promotes canaries, starts the next stage or completes the deployment, if that is due. */
-    void advance(Deployment deployment) {
+    private void advance(Deployment deployment) {
         if (deployment.paused()) {
             return;
         }

@@ -52,7 +52,9 @@ public record Instance(
             AgentId agentId, String host, String ip, List<Integer> ports, SortedMap<String, String> attributes) {
         public Place {
             ports = List.copyOf(ports);
-            attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
+            attributes = attributes.isEmpty()
+                    ? Collections.emptySortedMap()
+                    : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         }
 
         /** Returns the attributes together with the hostname. */
@@ -86,11 +88,22 @@ public record Instance(
 
     /** Returns the state that clients see. */
     public TaskState state() {
-        return stopping() && !unreachable() ? TaskState.TASK_KILLING : TaskState.valueOf("TASK_" + condition);
+        if (stopping() && !unreachable()) {
+            return TaskState.TASK_KILLING;
+        }
+        return switch (condition) {
+            case UNREACHABLE -> TaskState.TASK_UNREACHABLE;
+            case STAGING -> TaskState.TASK_STAGING;
+            case STARTING -> TaskState.TASK_STARTING;
+            case RUNNING -> TaskState.TASK_RUNNING;
+        };
     }
 
     /** Returns the state of one of its tasks. */
     public TaskState state(TaskId task) {
+        if (!isPod()) {
+            return state();
+        }
         return details.containers().stream()
                 .filter(container -> container.taskId().equals(task))
                 .map(ContainerState::state)

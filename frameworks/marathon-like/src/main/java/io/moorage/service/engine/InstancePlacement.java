@@ -26,15 +26,22 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                     TaskCandidate.deciders("constraints", Candidate::task).stream(), Stream.of(new PortsDecider()))
             .toList();
 
+    /** Status updates and requests wait while a round runs, so rounds are kept short. */
+    private static final int ROUND_INSTANCES = 500;
+
+    /** Every offer has a cost in each round, so a large cluster has larger rounds. */
+    private static final int ROUND_INSTANCES_PER_OFFER = 2;
+
     private final ServiceState state;
     private final Turn turn;
-    private final RoundLimit limit;
+
     private final ResidentPlacement residents;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, Candidate> candidates = new HashMap<>();
+    private int launched;
 
-    InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, RoundLimit limit, Turn turn, List<Offer> given) {
-        this.limit = limit;
+    InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, Turn turn, List<Offer> given) {
+
         this.state = state;
         this.turn = turn;
         residents = new ResidentPlacement(state, turn);
@@ -47,7 +54,10 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     @Override
     public boolean hasRoom() {
-        return limit.hasRoom();
+        return launched
+                < Math.max(
+                        ROUND_INSTANCES,
+                        ROUND_INSTANCES_PER_OFFER * round.offers().size());
     }
 
     @Override
@@ -132,7 +142,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 InstanceDetails.staged(app.definition(), AppId.instanceOf(taskId.value()), turn.now()),
                 Serving.of(app.definition()));
         state.put(instance);
-        limit.countLaunch();
+        launched++;
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));
         return instance;

@@ -56,6 +56,7 @@ final class JointChange {
     private final List<Instant> unchanged = new ArrayList<>();
     private boolean rollback;
     private int groups;
+    private int portCursor = ServicePorts.FIRST;
     private int apps;
     private int chars;
 
@@ -152,7 +153,8 @@ final class JointChange {
                 given,
                 before,
                 port -> addedPorts.contains(port)
-                        || state.servicePortUses(port) > Collections.frequency(ownPorts, port));
+                        || state.servicePortUses(port) > Collections.frequency(ownPorts, port),
+                ownPorts.isEmpty() ? firstFreePort() : ServicePorts.FIRST);
         if (assigned.isEmpty()) {
             refuse(noPort());
         } else if (current.isEmpty()) {
@@ -303,6 +305,14 @@ final class JointChange {
         boolean same = steps.isEmpty() && changes.groupCount() == 0 && !unchanged.isEmpty();
         boolean created = steps.stream().anyMatch(step -> step.action() == Action.StartApplication);
         return new Result.Ok<>(new Change(same ? Collections.max(unchanged) : changes.version(), id, created));
+    }
+
+    /** Continues the previous search, so that a request with many apps scans the used ports once. */
+    private int firstFreePort() {
+        while (addedPorts.contains(portCursor) || state.servicePortUses(portCursor) > 0) {
+            portCursor++;
+        }
+        return portCursor;
     }
 
     private void add(AppDefinition app, Action action, boolean unproven, Function<Instant, App> inVersion) {

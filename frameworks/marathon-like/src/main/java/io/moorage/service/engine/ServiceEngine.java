@@ -53,7 +53,9 @@ public final class ServiceEngine {
         if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
             state.apps().stream().filter(app -> app.definition().resident()).forEach(app -> state.touch(app.id()));
         }
-        planner.roundLimit().observe(event);
+        if (event instanceof SchedulerEvent.Update) {
+            planner.statusReceived();
+        }
         dispatcher.on(turn, event);
     }
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** The end of every turn: what changed is planned again, victims are killed, offers are wanted or not, one timer is set. */
@@ -32,12 +31,14 @@ final class ServicePlanner implements EventDispatcher.Planner {
     /** The versions that one turn records as healthy. After an upgrade of the plugin, all are due at once. */
     private static final int HEALTH_RECORDS_MAX = 100;
 
+    /** Planning visits every instance, so a larger app is planned once for all status updates that are waiting. */
+    private static final int PLANNED_PER_STATUS_MAX = 100;
+
     private final ServiceState state;
     private final Reconciliation<Instance> reconciliation;
     private final LaunchQueue<AppId> queue;
     private final OfferLedgers<AppId> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
-    private final RoundLimit roundLimit = new RoundLimit();
     private final WakeTimer timer = new WakeTimer();
     private final Alarms<AppId> reviews = new Alarms<>();
     private final Evacuations agents;
@@ -50,6 +51,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private Instant reviewAt = Instant.MAX;
 
     private int healthRecords;
+    private boolean handlingStatus;
 
     ServicePlanner(
             ServiceState state,
@@ -101,7 +103,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
-        new InstancePlacement(state, ledgers, roundLimit, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
+        new InstancePlacement(state, ledgers, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
     }
 
     /** How many instances each waiting app may launch. */
@@ -109,8 +111,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
         return new TreeMap<>(queue.counts());
     }
 
-    RoundLimit roundLimit() {
-        return roundLimit;
+    /** Notes that the current turn handles a status update. */
+    void statusReceived() {
+        handlingStatus = true;
     }
 
     int waiting(AppId id) {
@@ -127,8 +130,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
         reconciliation.settle(turn);
         for (var ids = state.takeTouched(); !ids.isEmpty(); ids = state.takeTouched()) {
             ids.forEach(id -> plan(turn, id));
-            state.locking(ids).forEach(deployments::advance);
+            deployments.advance(ids);
         }
+        handlingStatus = false;
         queue.ripen(turn.now());
         if (reconciliation.subscribed()) {
             state.volumes().settle(turn, demand, queue.readyRoles(), queue.takeGrown());
@@ -142,6 +146,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
             return;
         }
         var now = turn.now();
+        if (handlingStatus && state.tracker().count(id) > PLANNED_PER_STATUS_MAX) {
+            reviews.set(id, Optional.of(now));
+            return;
+        }
         var app = state.app(id);
         reviewAt = Instant.MAX;
         state.instances(id).forEach(instance -> expire(turn, app, instance));
@@ -286,15 +294,14 @@ final class ServicePlanner implements EventDispatcher.Planner {
     }
 
     private void setTimer(Turn turn) {
-        timer.wakeAt(
+        timer.wakeAtEarliest(
                 turn,
-                Stream.of(
-                                reviews.first(),
-                                deployments.nextDeadline(),
-                                queue.nextReady(),
-                                demand.nextRevival(),
-                                agents.nextChange(turn.now()))
-                        .flatMap(Optional::stream)
-                        .reduce(reconciliation.wakeAt(turn.now()), BinaryOperator.minBy(Comparator.naturalOrder())));
+                List.of(
+                        reviews.first(),
+                        deployments.nextDeadline(),
+                        queue.nextReady(),
+                        demand.nextRevival(),
+                        agents.nextChange(turn.now()),
+                        Optional.of(reconciliation.wakeAt(turn.now()))));
     }
 }

@@ -14,9 +14,9 @@ final class ServicePorts {
 
     private ServicePorts() {}
 
-    /** Empty if all are taken. */
+    /** Returns empty if all ports are taken. The search for a free one starts at {@code from}. */
     static Optional<AppDefinition> assign(
-            AppDefinition wanted, Optional<AppDefinition> before, IntPredicate usedByOthers) {
+            AppDefinition wanted, Optional<AppDefinition> before, IntPredicate usedByOthers, int from) {
         var networking = wanted.networking();
         if (!networking.servicePorts().contains(0)) {
             return Optional.of(wanted);
@@ -27,7 +27,7 @@ final class ServicePorts {
         for (int i = 0; i < networking.ports().size(); i++) {
             var port = networking.ports().get(i);
             if (port.servicePort() == 0) {
-                int number = kept(before, i, taken).orElseGet(() -> free(taken));
+                int number = kept(before, i, taken).orElseGet(() -> free(taken, from));
                 if (number == 0) {
                     return Optional.empty();
                 }
@@ -46,8 +46,8 @@ final class ServicePorts {
                 .filter(port -> !taken.test(port));
     }
 
-    private static int free(IntPredicate taken) {
-        for (int port = FIRST; port <= LAST; port++) {
+    private static int free(IntPredicate taken, int from) {
+        for (int port = from; port <= LAST; port++) {
             if (!taken.test(port)) {
                 return port;
             }

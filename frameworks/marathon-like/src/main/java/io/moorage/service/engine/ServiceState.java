@@ -39,7 +39,7 @@ public final class ServiceState {
     private final SortedMap<String, Group> groups = new TreeMap<>();
 
     private final Map<AppId, App> launchVersions = new HashMap<>();
-    private final Map<AppId, Deployment> locks = new HashMap<>();
+    private final Map<AppId, Lock> locks = new HashMap<>();
     private final List<EngineListener> listeners = new ArrayList<>();
     private final Map<Integer, Integer> servicePortUses = new HashMap<>();
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
@@ -56,6 +56,8 @@ public final class ServiceState {
 
     private final StateStore volumeStore;
     private final PersistentVolumes volumes;
+
+    private record Lock(Deployment deployment, Deployment.Step step) {}
 
     ServiceState(StateStore volumeStore) {
         this.volumeStore = volumeStore;
@@ -166,7 +168,12 @@ public final class ServiceState {
     }
 
     public Optional<Deployment> deploymentOf(AppId id) {
-        return Optional.ofNullable(locks.get(id));
+        return Optional.ofNullable(locks.get(id)).map(Lock::deployment);
+    }
+
+    /** Returns the app's step in the deployment that locks it. */
+    Optional<Deployment.Step> stepOf(AppId id) {
+        return Optional.ofNullable(locks.get(id)).map(Lock::step);
     }
 
     public AppHistory history(AppId id) {
@@ -184,6 +191,9 @@ public final class ServiceState {
 
     /** How many instances of an app may be running whose records cannot be read. */
     int quarantinedInstances(AppId id) {
+        if (quarantine.isEmpty()) {
+            return 0;
+        }
         var prefix = StateKey.INSTANCE + id.taskPrefix() + ".instance-";
         return (int) quarantine.keySet().stream()
                 .filter(key -> key.startsWith(prefix))
@@ -355,7 +365,7 @@ public final class ServiceState {
 
     void restore(Deployment deployment) {
         deployments.put(deployment.id(), deployment);
-        deployment.steps().forEach(step -> locks.put(step.appId(), deployment));
+        deployment.steps().forEach(step -> locks.put(step.appId(), new Lock(deployment, step)));
     }
 
     void restore(Group group) {
@@ -372,7 +382,9 @@ public final class ServiceState {
 
     /** Those that any of the given apps is locked by. */
     public List<Deployment> locking(Collection<AppId> ids) {
-        return ids.stream().flatMap(id -> deploymentOf(id).stream()).distinct().toList();
+        var byId = new LinkedHashMap<String, Deployment>();
+        ids.forEach(id -> deploymentOf(id).ifPresent(deployment -> byId.put(deployment.id(), deployment)));
+        return List.copyOf(byId.values());
     }
 
     public Optional<Role> lastRole(AppId id) {

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The variables that Marathon gave each task. */
 final class TaskEnvironment {
     /** Longer keys and values of labels are left out, as Marathon did. */
     private static final int LABEL_LENGTH_MAX = 512;
+
+    private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Z0-9_]");
 
     private TaskEnvironment() {}
 
@@ -29,13 +32,13 @@ final class TaskEnvironment {
         env.put("HOST", host);
         env.put("MESOS_TASK_ID", taskId);
         env.put("MARATHON_APP_ID", app.id().value());
-        env.put("MARATHON_APP_VERSION", Timestamps.print(app.version()));
+        putShared(env, "MARATHON_APP_VERSION", Timestamps.print(app.version()));
         var prefix = app.definition().isPod() ? "MARATHON_CONTAINER_RESOURCE_" : "MARATHON_APP_RESOURCE_";
         var sizes = task.spec().sizes();
-        env.put(prefix + "CPUS", Double.toString(sizes.cpus()));
-        env.put(prefix + "MEM", Double.toString(sizes.mem()));
-        env.put(prefix + "DISK", Double.toString(sizes.disk()));
-        env.put(prefix + "GPUS", Integer.toString(sizes.gpus()));
+        putShared(env, prefix + "CPUS", Double.toString(sizes.cpus()));
+        putShared(env, prefix + "MEM", Double.toString(sizes.mem()));
+        putShared(env, prefix + "DISK", Double.toString(sizes.disk()));
+        putShared(env, prefix + "GPUS", Integer.toString(sizes.gpus()));
         putLabels(env, task);
         return env;
     }
@@ -45,12 +48,12 @@ final class TaskEnvironment {
             var port = networking.ports().get(i);
             var name = variable(port.name().orElseThrow());
             int hostPort = hostPorts.get(i);
-            env.put("ENDPOINT_" + name, String.valueOf(port.inside(hostPort)));
+            putShared(env, "ENDPOINT_" + name, String.valueOf(port.inside(hostPort)));
             if (hostPort != Networking.UNPUBLISHED) {
-                env.put("EP_HOST_" + name, String.valueOf(hostPort));
+                putShared(env, "EP_HOST_" + name, String.valueOf(hostPort));
             }
             if (port.containerPort() != 0) {
-                env.put("EP_CONTAINER_" + name, String.valueOf(port.containerPort()));
+                putShared(env, "EP_CONTAINER_" + name, String.valueOf(port.containerPort()));
             }
         }
     }
@@ -60,33 +63,39 @@ final class TaskEnvironment {
         definition.labels().forEach((key, value) -> {
             var name = variable(key);
             if (key.length() <= LABEL_LENGTH_MAX && value.length() <= LABEL_LENGTH_MAX) {
-                env.put("MARATHON_APP_LABEL_" + name, value);
+                putShared(env, "MARATHON_APP_LABEL_" + name, value);
                 names.append(names.isEmpty() ? "" : " ").append(name);
             }
         });
-        env.put("MARATHON_APP_LABELS", names.toString());
+        putShared(env, "MARATHON_APP_LABELS", names.toString());
     }
 
     private static void putPorts(SortedMap<String, String> env, AppDefinition definition, List<Integer> hostPorts) {
         var ports = definition.networking().ports();
         for (int i = 0; i < hostPorts.size(); i++) {
             var port = String.valueOf(hostPorts.get(i));
-            env.put("PORT" + i, port);
+            putShared(env, "PORT" + i, port);
             int requested = definition.networking().requested(ports.get(i));
             if (requested != 0) {
-                env.put("PORT_" + requested, port);
+                putShared(env, "PORT_" + requested, port);
             }
-            ports.get(i).name().ifPresent(name -> env.put("PORT_" + variable(name), port));
+            ports.get(i).name().ifPresent(name -> putShared(env, "PORT_" + variable(name), port));
         }
         if (!hostPorts.isEmpty()) {
-            env.put("PORT", String.valueOf(hostPorts.get(0)));
-            env.put(
+            putShared(env, "PORT", String.valueOf(hostPorts.get(0)));
+            putShared(
+                    env,
                     "PORTS",
                     String.join(",", hostPorts.stream().map(String::valueOf).toList()));
         }
     }
 
     private static String variable(String name) {
-        return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
+        return NOT_IN_NAMES.matcher(name.toUpperCase(Locale.ROOT)).replaceAll("_");
+    }
+
+    /** Interns the variable, because the master keeps the environment of every task and most of it repeats. */
+    private static void putShared(SortedMap<String, String> env, String name, String value) {
+        env.put(name.intern(), value.intern());
     }
 }

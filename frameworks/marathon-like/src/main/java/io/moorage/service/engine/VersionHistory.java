@@ -34,8 +34,8 @@ record VersionHistory(ServiceState state) {
         var history = state.history(app.id());
         if (history.lastHealthy().equals(Optional.of(app.version()))
                 || app.definition().instances() == 0
-                || state.deploymentOf(app.id())
-                        .filter(open -> open.step(app.id()).action() != Deployment.Action.ScaleApplication)
+                || state.stepOf(app.id())
+                        .filter(step -> step.action() != Deployment.Action.ScaleApplication)
                         .isPresent()) {
             return Instant.MAX;
         }

@@ -4,12 +4,12 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.Constraint.Operator;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Chooses who goes first: those that do not work; of the largest group, if the app is spread over groups; those that came least far; then by age. */
 final class Victims {
@@ -42,20 +42,19 @@ final class Victims {
                 .orElseGet(() -> sorted.stream().limit(Math.max(0, count)).toList());
     }
 
+    /** Takes the first instance of the largest group, repeatedly. An instance's turn comes when its group has shrunk to it. */
     private static List<Instance> ofTheLargest(List<Instance> sorted, Constraint groupBy, int count) {
-        var left = new ArrayList<>(sorted);
-        var chosen = new ArrayList<Instance>();
-        while (chosen.size() < count && !left.isEmpty()) {
-            var sizes = left.stream().collect(Collectors.groupingBy(one -> group(one, groupBy), Collectors.counting()));
-            var largest = Collections.max(sizes.values());
-            var next = left.stream()
-                    .filter(one -> largest.equals(sizes.get(group(one, groupBy))))
-                    .findFirst()
-                    .orElseThrow();
-            left.remove(next);
-            chosen.add(next);
+        record Ranked(Instance instance, int groupSize) {}
+        var sizes = new HashMap<String, Integer>();
+        var ranked = new ArrayDeque<Ranked>();
+        for (var instance : sorted.reversed()) {
+            ranked.addFirst(new Ranked(instance, sizes.merge(group(instance, groupBy), 1, Integer::sum)));
         }
-        return chosen;
+        return ranked.stream()
+                .sorted(Comparator.comparingInt(Ranked::groupSize).reversed())
+                .limit(count)
+                .map(Ranked::instance)
+                .toList();
     }
 
     private static String group(Instance instance, Constraint groupBy) {

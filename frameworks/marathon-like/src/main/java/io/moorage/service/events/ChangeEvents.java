@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The translation of the engine's changes into Marathon's events. */
 final class ChangeEvents implements EngineListener {
@@ -212,6 +211,7 @@ final class ChangeEvents implements EngineListener {
     }
 
     private List<Role> roles(AppId id) {
-        return Stream.ofNullable(appRoles.get(id)).toList();
+        var role = appRoles.get(id);
+        return role == null ? List.of() : List.of(role);
     }
 }

@@ -25,6 +25,7 @@ final class EventLog {
 
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final NavigableMap<Long, MarathonEvent> retained = new TreeMap<>();
+    private Instant time = Instant.MIN;
     private String timestamp = "";
     private long retainedChars;
     private long published;
@@ -33,7 +34,10 @@ final class EventLog {
 
     /** Sets the time of the events that follow. */
     void at(Instant now) {
-        timestamp = Timestamps.print(now);
+        if (!now.equals(time)) {
+            time = now;
+            timestamp = Timestamps.print(now);
+        }
     }
 
     /** Adds an event and returns its JSON, which the caller completes in the same turn. */

@@ -102,8 +102,9 @@ public record AppId(String value) implements Comparable<AppId> {
         return marker < 0 ? taskId.lastIndexOf(".instance-") : marker;
     }
 
-    /** Returns the name of the app's tasks: the path's segments in reverse order, joined by dots. */
+    /** Returns the name of the app's tasks: the path's segments in reverse order, joined by dots. They share the string. */
     public String taskName() {
-        return String.join(".", List.of(value.substring(1).split("/", -1)).reversed());
+        return String.join(".", List.of(value.substring(1).split("/", -1)).reversed())
+                .intern();
     }
 }

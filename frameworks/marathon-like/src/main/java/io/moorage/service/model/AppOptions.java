@@ -50,6 +50,9 @@ public record AppOptions(
 
     /** Adds the settings that agents receive as Docker parameters. */
     TaskSpec applyTo(TaskSpec spec) {
+        if (externalVolumes.isEmpty() && process.shmSizeMib().isEmpty()) {
+            return spec;
+        }
         return spec.withParameters(Stream.concat(
                         externalVolumes.stream().map(ExternalVolume::parameter),
                         process.shmSizeMib().stream().map(size -> new ContainerInfo.Parameter("shm-size", size + "m")))
