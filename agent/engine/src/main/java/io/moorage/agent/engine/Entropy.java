@@ -1,5 +1,8 @@
 package io.moorage.agent.engine;
 
+import java.util.HexFormat;
+import java.util.UUID;
+
 /**
  * Stretches the entropy that comes with each input over the ids that it needs. Mixing is splitmix64's (Steele, Lea and Flood, 2014):
  * unique ids, not secrets. What earlier inputs brought is kept, so that ids have more than one input's 64 bits.
@@ -18,13 +21,12 @@ final class Entropy {
     String uuid() {
         long high = (next() & 0xffffffffffff0fffL) | 0x0000000000004000L;
         long low = (next() & 0x3fffffffffffffffL) | 0x8000000000000000L;
-        return "%08x-%04x-%04x-%04x-%012x"
-                .formatted(high >>> 32, high >>> 16 & 0xffff, high & 0xffff, low >>> 48, low & 0xffffffffffffL);
+        return new UUID(high, low).toString();
     }
 
     /** 128 bits in hex. */
     String token() {
-        return "%016x%016x".formatted(next(), next());
+        return HexFormat.of().toHexDigits(next()) + HexFormat.of().toHexDigits(next());
     }
 
     private long next() {

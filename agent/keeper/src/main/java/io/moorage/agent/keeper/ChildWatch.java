@@ -5,7 +5,7 @@ import com.sun.jna.Pointer;
 import java.util.concurrent.Semaphore;
 
 /**
- * Waits until a child has ended and says so, leaving it unreaped: reaping is for the keeper's loop, so that between a spawn and its record no pid
+ * Waits until a child has ended and says so, leaving it unreaped: reaping needs the keeper's lock, so that between a spawn and its record no pid
  * can be freed or reused. Idle without children: waitid(2) is called only after {@link #resume}, once per call.
  */
 final class ChildWatch {

@@ -13,14 +13,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * The parent of every process task: starts them, signals them, reaps them, remembers how they ended. Used by its loop alone. What it is about
+ * The parent of every process task: starts them, signals them, reaps them, remembers how they ended. Used under its lock. What it is about
  * to do is in the log before it is done, what happened as soon as it has.
  */
 final class Keeper {
     /** Running, and ended but not yet forgotten. */
     static final int TASKS_MAX = 4096;
 
-    /** A spawn takes a millisecond, unless a disk hangs; the loop must not hang with it. */
+    /** A spawn takes a millisecond, unless a disk hangs; the keeper must not hang with it. */
     private static final int SPAWN_LOOKS = 10;
 
     private static final Duration SPAWN_PAUSE = Duration.ofMillis(10);
@@ -163,7 +163,7 @@ final class Keeper {
         };
     }
 
-    /** Even if the child has ended by now it is a zombie until this loop reaps it, so its start time can be read. */
+    /** Even if the child has ended by now it is a zombie until the keeper reaps it, so its start time can be read. */
     private Message.Reply spawned(KeeperTaskId id, int pid) {
         ProcessIdentity identity = ProcFiles.stat(pid)
                 .map(ProcFiles.Stat::identity)

@@ -117,6 +117,11 @@ public final class KeeperClient implements AutoCloseable {
         return nothing(ask(new Message.Forget(id), Message.Count.class));
     }
 
+    /** Like {@link #forget}, but neither waits for the keeper nor reports a failure. */
+    public void forgetEventually(KeeperTaskId id) {
+        channel.send(MessageCodec.encode(lastRequestId.incrementAndGet(), new Message.Forget(id)));
+    }
+
     /**
      * Ends the keeper. Refused while tasks run, unless forced: then they run on, the next keeper adopts them, and their exit statuses are lost. The
      * number of them.

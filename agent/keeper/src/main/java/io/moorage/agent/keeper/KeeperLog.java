@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /**
  * The keeper's log: lines appended by plain writes, so that they survive the death of every process but not of the machine, after which no
  * process of ours is left anyway: the first line names the boot. When it has grown past a bound the live records are written to a new file that
- * takes its name. Used by the keeper's loop alone.
+ * takes its name. Used under the keeper's lock.
  */
 final class KeeperLog implements RecordLog, Closeable {
     static final int VERSION = 1;

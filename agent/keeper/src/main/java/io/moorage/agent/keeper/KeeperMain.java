@@ -14,7 +14,6 @@ public final class KeeperMain {
     private static final int EXIT_REFUSED = 3;
 
     private final KeeperDirectory directory;
-    private final KeeperLoop loop = new KeeperLoop(KeeperMain::report);
     private final AtomicReference<KeeperServer> server = new AtomicReference<>();
 
     private final UnaryOperator<RecordLog> logged;
@@ -64,16 +63,17 @@ public final class KeeperMain {
             report("Keeper " + ProcessHandle.current().pid() + " starting in '" + directory.path()
                     + "' (tasks recovered: " + table.size() + ", running: " + table.running()
                     + ", corrupt log lines skipped: " + replay.damagedLines() + ").");
-            watch.start(() -> loop.post(keeper::reap));
-            serve(keeper);
+            var lock = new KeeperLock(keeper::hasAdopted, KeeperMain::report);
+            watch.start(() -> lock.run(keeper::reap));
+            serve(keeper, lock);
         }
     }
 
-    private void serve(Keeper keeper) throws IOException, InterruptedException {
-        try (var listening = new KeeperServer(directory.socket(), (request, answer) -> ask(keeper, request, answer))) {
+    private void serve(Keeper keeper, KeeperLock lock) throws IOException, InterruptedException {
+        try (var listening = new KeeperServer(directory.socket(), (request, answer) -> ask(keeper, lock, request, answer))) {
             server.set(listening);
             listening.start();
-            loop.run(keeper::hasAdopted, keeper::watchAdopted);
+            lock.pollUntilStopped(keeper::watchAdopted);
             report("Keeper shutting down on request.");
         }
     }
@@ -85,8 +85,8 @@ public final class KeeperMain {
         }
     }
 
-    private void ask(Keeper keeper, Message.Request request, Consumer<Message.Reply> answer) {
-        loop.post(() -> {
+    private static void ask(Keeper keeper, KeeperLock lock, Message.Request request, Consumer<Message.Reply> answer) {
+        lock.run(() -> {
             Message.Reply reply;
             try {
                 reply = keeper.handle(request);
@@ -97,7 +97,7 @@ public final class KeeperMain {
             }
             answer.accept(reply);
             if (request instanceof Message.Shutdown && reply instanceof Message.Count) {
-                loop.stop();
+                lock.stop();
             }
         });
     }

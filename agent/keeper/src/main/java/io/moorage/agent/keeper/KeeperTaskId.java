@@ -14,8 +14,10 @@ public record KeeperTaskId(String value) implements Comparable<KeeperTaskId> {
         if (bytes == 0 || bytes > BYTES_MAX) {
             throw new IllegalArgumentException("Task ID must be 1 to " + BYTES_MAX + " bytes long; got " + bytes + ".");
         }
-        if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("Task ID must not contain control characters.");
+        for (int i = 0; i < value.length(); i++) {
+            if (Character.isISOControl(value.charAt(i))) {
+                throw new IllegalArgumentException("Task ID must not contain control characters.");
+            }
         }
     }
 

@@ -5,6 +5,6 @@ import java.util.function.Consumer;
 /** Where connections put requests. */
 @FunctionalInterface
 interface RequestSink {
-    /** The answer is given exactly once, on the keeper's loop, before any event of a later turn is published. */
+    /** Responds before it returns and before any later event is published, unless the keeper has stopped. */
     void ask(Message.Request request, Consumer<Message.Reply> answer);
 }

@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * One client of the keeper. Its thread reads a request, waits until the loop has answered it and only then reads the next: a client can never make
- * more than one request's worth of memory wait. The answer is queued by the loop itself, so that it stands before the events that follow from it.
+ * One client of the keeper. Its thread handles one request before it reads the next, which bounds a client's memory use.
+ * The reply is sent under the keeper's lock, so it precedes the events that follow from it.
  */
 final class ServerConnection {
     private final FrameChannel channel;
@@ -56,16 +55,13 @@ final class ServerConnection {
             turnAway(new Refusal(RefusalCode.BAD_REQUEST, e.sentence()));
         } catch (IOException | OutOfMemoryError e) {
             channel.close();
-        } catch (InterruptedException e) {
-            channel.close();
-            Thread.currentThread().interrupt();
         } finally {
             onEnd.accept(this);
         }
     }
 
     /** False if the connection ends with this frame. */
-    private boolean handle(byte[] frame) throws InterruptedException {
+    private boolean handle(byte[] frame) {
         MessageCodec.Envelope envelope;
         try {
             envelope = MessageCodec.decode(frame);
@@ -78,7 +74,7 @@ final class ServerConnection {
             case Message.Hello hello when !welcomed -> greet(requestId, hello);
             case Message.Request request
             when welcomed -> {
-                answer(requestId, request);
+                requests.ask(request, reply -> reply(requestId, reply));
                 yield true;
             }
             case Message.Request request -> {
@@ -104,15 +100,6 @@ final class ServerConnection {
         reply(requestId, new Message.Welcome(version.get(), pid));
         welcomed = true;
         return true;
-    }
-
-    private void answer(int requestId, Message.Request request) throws InterruptedException {
-        var answered = new Semaphore(0);
-        requests.ask(request, reply -> {
-            reply(requestId, reply);
-            answered.release();
-        });
-        answered.acquire();
     }
 
     private boolean notForKeepers(int requestId) {

@@ -31,10 +31,12 @@ public record StartRequest(
         check(env.size() <= VARIABLES_MAX, "env must have at most " + VARIABLES_MAX + " variables");
         check(!argv.get(0).isEmpty(), "the program must not be empty");
         check(argv.stream().noneMatch(StartRequest::holdsNul), "arguments must not contain NUL");
-        check(
-                env.keySet().stream().noneMatch(name -> name.isEmpty() || name.contains("=") || holdsNul(name)),
-                "variable names must not be empty or contain '=' or NUL");
-        check(env.values().stream().noneMatch(StartRequest::holdsNul), "variable values must not contain NUL");
+        env.forEach((name, value) -> {
+            check(
+                    !name.isEmpty() && name.indexOf('=') < 0 && !holdsNul(name),
+                    "variable names must not be empty or contain '=' or NUL");
+            check(!holdsNul(value), "variable values must not contain NUL");
+        });
         check(cwd.isAbsolute() && stdoutPath.isAbsolute() && stderrPath.isAbsolute(), "paths must be absolute");
     }
 

@@ -241,9 +241,12 @@ final class Deadlines {
     }
 
     Optional<Instant> next() {
-        return Stream.of(Optional.ofNullable(entries.peek()).map(Entry::at), unreachable.next(), operations.next())
-                .flatMap(Optional::stream)
-                .min(Comparator.naturalOrder());
+        var first = Optional.ofNullable(entries.peek()).map(Entry::at);
+        return earlier(first, earlier(unreachable.next(), operations.next()));
+    }
+
+    static Optional<Instant> earlier(Optional<Instant> one, Optional<Instant> other) {
+        return one.isEmpty() || (other.isPresent() && other.get().isBefore(one.get())) ? other : one;
     }
 
     List<Deadline> due(Instant now) {

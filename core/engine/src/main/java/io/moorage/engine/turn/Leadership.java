@@ -155,9 +155,7 @@ public final class Leadership {
             return Optional.empty();
         }
         var plan = engine.planDeadline().filter(at -> at.isAfter(now));
-        var due = engine.nextDeadline()
-                .filter(at -> plan.filter(at::isAfter).isEmpty())
-                .or(() -> plan);
+        var due = Deadlines.earlier(engine.nextDeadline(), plan);
         boolean waitsForLease = !parked.isEmpty() && ready(parked.peek());
         if (!waitsForLease) {
             return due;

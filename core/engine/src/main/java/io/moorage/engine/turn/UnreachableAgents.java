@@ -37,7 +37,7 @@ final class UnreachableAgents {
     }
 
     Optional<Instant> next() {
-        return since.values().stream().findFirst().map(at -> at.plus(age));
+        return since.isEmpty() ? Optional.empty() : Optional.of(since.values().iterator().next().plus(age));
     }
 
     List<Deadline> due(Instant now) {

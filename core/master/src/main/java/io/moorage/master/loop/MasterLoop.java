@@ -210,12 +210,15 @@ public final class MasterLoop implements AutoCloseable {
         if (leading == null) {
             return WAIT_MAX;
         }
-        var offers = Optional.of(OFFERS_APART.minus(sinceOffers())).filter(rest -> leading.offersDue(now));
-        return Stream.concat(offers.stream(), leading.nextDeadline(now).map(at -> Duration.between(now, at)).stream())
-                .min(Comparator.naturalOrder())
-                .filter(wait -> wait.compareTo(WAIT_MAX) < 0)
-                .map(wait -> wait.isNegative() ? Duration.ZERO : wait)
-                .orElse(WAIT_MAX);
+        long nanos = WAIT_MAX.toNanos();
+        if (leading.offersDue(now)) {
+            nanos = OFFERS_APART.minus(sinceOffers()).toNanos();
+        }
+        var deadline = leading.nextDeadline(now);
+        if (deadline.isPresent() && deadline.get().isBefore(now.plusNanos(nanos))) {
+            nanos = deadline.get().isAfter(now) ? Duration.between(now, deadline.get()).toNanos() : 0;
+        }
+        return Duration.ofNanos(Math.max(0, nanos));
     }
 
     private Duration sinceOffers() {

@@ -28,6 +28,10 @@ record ActiveExtensions(
                 failure);
     }
 
+    boolean isEmpty() {
+        return isolators.isEmpty() && resourceTypes.isEmpty() && failure.isEmpty();
+    }
+
     /** Returns the isolators that implement a method. */
     List<GuardedExtension> implementing(String method) {
         return isolators.isEmpty()

@@ -199,6 +199,22 @@ public final class AgentExtensions implements AutoCloseable {
         }
     }
 
+    /** Runs the work and returns true if no extension is loaded or being loaded, so that it cannot block. */
+    boolean useIfEmpty(Consumer<ActiveExtensions> work) {
+        if (!lock.readLock().tryLock()) {
+            return false;
+        }
+        try {
+            boolean empty = active.isEmpty();
+            if (empty) {
+                work.accept(active);
+            }
+            return empty;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
     boolean needsPolling() {
         return active.isolators().stream().anyMatch(one -> one.overrides("watch") || one.overrides("usage"));
     }

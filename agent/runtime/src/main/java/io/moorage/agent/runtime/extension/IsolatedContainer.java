@@ -105,7 +105,7 @@ final class IsolatedContainer {
         }
         live = true;
         var units = assigner.assign(config, active.resourceTypes());
-        if (active.isolators().isEmpty() && active.resourceTypes().isEmpty()) {
+        if (active.isEmpty()) {
             isolation = Optional.of(Isolation.none(Limits.NONE));
             return;
         }

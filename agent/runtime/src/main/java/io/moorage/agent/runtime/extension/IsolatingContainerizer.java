@@ -189,8 +189,21 @@ final class IsolatingContainerizer implements Containerizer {
             return last.isDone();
         }
 
-        synchronized void add(BiConsumer<IsolatedContainer, ActiveExtensions> step) {
-            last = last.thenRunAsync(() -> extensions.use(active -> run(step, active)), Thread::startVirtualThread);
+        /** Runs the step on the calling thread if no step precedes it and there is no extension to wait for. */
+        void add(BiConsumer<IsolatedContainer, ActiveExtensions> step) {
+            var done = new CompletableFuture<Boolean>();
+            CompletableFuture<?> previous;
+            synchronized (this) {
+                previous = last;
+                last = done;
+            }
+            if (previous.isDone() && extensions.useIfEmpty(active -> run(step, active))) {
+                done.complete(true);
+            } else {
+                var unused = previous.thenRunAsync(
+                                () -> extensions.use(active -> run(step, active)), Thread::startVirtualThread)
+                        .whenComplete((nothing, error) -> done.complete(true));
+            }
         }
 
         private void run(BiConsumer<IsolatedContainer, ActiveExtensions> step, ActiveExtensions active) {

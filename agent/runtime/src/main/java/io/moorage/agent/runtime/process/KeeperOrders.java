@@ -12,13 +12,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Orders to the keeper whose outcome nobody waits for, each on a virtual thread. */
+/** Orders to the keeper whose outcome nobody waits for. Each signal has a virtual thread; removals share one thread. */
 final class KeeperOrders implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeeperOrders.class);
     private static final long CLOSING_SECONDS_MAX = 5;
 
     private final KeeperLink link;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService removals = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("container-removal").factory());
 
     KeeperOrders(KeeperLink link) {
         this.link = link;
@@ -26,7 +28,7 @@ final class KeeperOrders implements AutoCloseable {
 
     /** Signals the container's session, and runs {@code after} even if the keeper cannot be reached. */
     void signal(ContainerId id, int signal, Runnable after) {
-        behind(() -> {
+        execute(threads, () -> {
             try {
                 var answer = link.client().signal(new KeeperTaskId(id.value()), signal, SignalScope.SESSION);
                 if (answer instanceof Answer.Refused<Integer> refused) {
@@ -40,28 +42,20 @@ final class KeeperOrders implements AutoCloseable {
     }
 
     /**
-     * What the keeper cannot be told now is forgotten when it is next met: the agent will not know it.
+     * Removes a container from the keeper. If the keeper is not connected, the next recovery removes it.
      *
-     * @param before on the same thread, also if the keeper cannot be reached
+     * @param before runs first, also if the keeper cannot be reached
      */
     void forget(ContainerId id, Runnable before) {
-        behind(() -> {
+        execute(removals, () -> {
             before.run();
-            try {
-                var client = link.connected();
-                if (client.isPresent()
-                        && client.get().forget(new KeeperTaskId(id.value())) instanceof Answer.Refused<Void> refused) {
-                    LOG.debug("{}", refused.refusal().sentence());
-                }
-            } catch (KeeperUnavailableException e) {
-                LOG.debug("Cannot remove container '{}' from the keeper yet: {}", id.value(), e.getMessage());
-            }
+            link.connected().ifPresent(client -> client.forgetEventually(new KeeperTaskId(id.value())));
         });
     }
 
-    private void behind(Runnable order) {
+    private static void execute(ExecutorService executor, Runnable order) {
         try {
-            threads.execute(order);
+            executor.execute(order);
         } catch (RejectedExecutionException e) {
             LOG.debug("The runtime is closed; the request is deferred until the agent restarts.");
         }
@@ -70,6 +64,11 @@ final class KeeperOrders implements AutoCloseable {
     /** Waits, for a bounded time, for the orders under way. */
     @Override
     public void close() {
+        finish(threads);
+        finish(removals);
+    }
+
+    private static void finish(ExecutorService threads) {
         threads.shutdown();
         try {
             if (!threads.awaitTermination(CLOSING_SECONDS_MAX, TimeUnit.SECONDS)) {
