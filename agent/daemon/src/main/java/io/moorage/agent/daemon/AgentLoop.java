@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The one thread that runs the engine. It takes all inputs that wait, writes what they journal as one group with one sync, and
  * performs the other orders after that, in order: each finds its record on disk, and a burst costs one fdatasync.
+ * {@link EventBatcher} lets the events of a burst of launches gather first.
  */
 final class AgentLoop implements AutoCloseable {
     /** Beyond it, what a master or a health check says is refused: both say it again. */
@@ -43,6 +44,7 @@ final class AgentLoop implements AutoCloseable {
 
     private final BlockingQueue<AgentInput> mailbox = new LinkedBlockingQueue<>(MAILBOX_MAX);
     private final CompletableFuture<String> ended = new CompletableFuture<>();
+    private final EventBatcher events = new EventBatcher();
     private final AgentEngine engine;
     private final Journal journal;
     private final Effects effects;
@@ -121,7 +123,9 @@ final class AgentLoop implements AutoCloseable {
             while (!closing && !ended.isDone()) {
                 group.clear();
                 take(group);
-                handle(group);
+                if (!group.isEmpty()) {
+                    handle(group);
+                }
             }
         } catch (JournalException e) {
             LOG.error("{}", e.getMessage());
@@ -135,12 +139,28 @@ final class AgentLoop implements AutoCloseable {
     }
 
     private void take(List<AgentInput> group) throws InterruptedException {
-        var first = mailbox.poll(pause().toNanos(), TimeUnit.NANOSECONDS);
+        var arrived = new ArrayList<AgentInput>();
+        var first =
+                mailbox.poll(Math.min(pause().toNanos(), events.remaining(System.nanoTime())), TimeUnit.NANOSECONDS);
         if (first != null) {
-            group.add(first);
-            mailbox.drainTo(group, GROUP_MAX - 1);
+            arrived.add(first);
+            mailbox.drainTo(arrived, GROUP_MAX - 1);
         }
-        if (engine.nextDeadline().filter(at -> !at.isAfter(clock.instant())).isPresent()) {
+        long now = System.nanoTime();
+        for (var input : arrived) {
+            if (input instanceof AgentInput.Container event) {
+                events.add(event, now);
+            } else {
+                group.add(input);
+            }
+        }
+        boolean due =
+                engine.nextDeadline().filter(at -> !at.isAfter(clock.instant())).isPresent();
+        // A deadline must not kill a task that has already exited.
+        if (due || closing || events.remaining(now) == 0) {
+            group.addAll(events.release());
+        }
+        if (due) {
             group.add(new AgentInput.Deadline());
         }
     }
@@ -171,6 +191,9 @@ final class AgentLoop implements AutoCloseable {
             if (order instanceof AgentOutput.Stop stop) {
                 ended.complete(stop.sentence());
                 return;
+            }
+            if (order instanceof AgentOutput.Launch launch) {
+                events.launched(launch.config().containerId(), System.nanoTime());
             }
             effects.perform(order);
         }

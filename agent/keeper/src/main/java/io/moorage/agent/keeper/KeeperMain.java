@@ -70,7 +70,8 @@ public final class KeeperMain {
     }
 
     private void serve(Keeper keeper, KeeperLock lock) throws IOException, InterruptedException {
-        try (var listening = new KeeperServer(directory.socket(), (request, answer) -> ask(keeper, lock, request, answer))) {
+        try (var listening =
+                new KeeperServer(directory.socket(), (request, answer) -> ask(keeper, lock, request, answer))) {
             server.set(listening);
             listening.start();
             lock.pollUntilStopped(keeper::watchAdopted);

@@ -75,7 +75,6 @@ import io.moorage.engine.command.DrainMoves;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -83,7 +82,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What is due when. Follows from changes; entries whose reason is gone stay until their time and are then found to be void. */
 final class Deadlines {

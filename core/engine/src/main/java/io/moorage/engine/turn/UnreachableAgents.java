@@ -37,7 +37,9 @@ final class UnreachableAgents {
     }
 
     Optional<Instant> next() {
-        return since.isEmpty() ? Optional.empty() : Optional.of(since.values().iterator().next().plus(age));
+        return since.isEmpty()
+                ? Optional.empty()
+                : Optional.of(since.values().iterator().next().plus(age));
     }
 
     List<Deadline> due(Instant now) {

@@ -19,10 +19,8 @@ import io.moorage.grid.LeaderPosition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -216,7 +214,9 @@ public final class MasterLoop implements AutoCloseable {
         }
         var deadline = leading.nextDeadline(now);
         if (deadline.isPresent() && deadline.get().isBefore(now.plusNanos(nanos))) {
-            nanos = deadline.get().isAfter(now) ? Duration.between(now, deadline.get()).toNanos() : 0;
+            nanos = deadline.get().isAfter(now)
+                    ? Duration.between(now, deadline.get()).toNanos()
+                    : 0;
         }
         return Duration.ofNanos(Math.max(0, nanos));
     }

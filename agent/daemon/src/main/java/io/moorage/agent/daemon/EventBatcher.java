@@ -1,0 +1,60 @@
+package io.moorage.agent.daemon;
+
+import io.moorage.agent.engine.AgentInput;
+import io.moorage.api.ContainerId;
+import io.moorage.api.containerizer.ContainerEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Holds back container events while a burst of launches is likely to produce more, so that they share one journal sync,
+ * one message and one commit on the master. The events of a lone launch are not delayed. Times are monotonic
+ * nanoseconds. Not thread-safe.
+ */
+final class EventBatcher {
+    static final Duration HOLD_MAX = Duration.ofMillis(20);
+
+    /** A container that runs for longer than this is not expected to exit soon. */
+    static final Duration RECENT = Duration.ofMillis(50);
+
+    static final int EVENTS_MAX = 256;
+
+    private final Map<ContainerId, Long> launchTimes = new HashMap<>();
+    private final List<AgentInput.Container> held = new ArrayList<>();
+    private long releaseAt;
+
+    void launched(ContainerId id, long now) {
+        launchTimes.put(id, now);
+    }
+
+    void add(AgentInput.Container input, long now) {
+        var event = input.event();
+        if (held.isEmpty()) {
+            launchTimes.values().removeIf(launch -> now - launch > RECENT.toNanos());
+            int others = launchTimes.size() - (launchTimes.containsKey(event.containerId()) ? 1 : 0);
+            releaseAt = others == 0 ? now : now + HOLD_MAX.toNanos();
+        }
+        held.add(input);
+        if (event instanceof ContainerEvent.Exited || event instanceof ContainerEvent.Failed) {
+            launchTimes.remove(event.containerId());
+        }
+        if (launchTimes.isEmpty() || held.size() >= EVENTS_MAX) {
+            releaseAt = now;
+        }
+    }
+
+    /** Returns the time until the held events are due, or {@link Long#MAX_VALUE} if there are none. */
+    long remaining(long now) {
+        return held.isEmpty() ? Long.MAX_VALUE : Math.max(0, releaseAt - now);
+    }
+
+    /** Removes and returns the held events, in order. */
+    List<AgentInput.Container> release() {
+        var released = List.copyOf(held);
+        held.clear();
+        return released;
+    }
+}
