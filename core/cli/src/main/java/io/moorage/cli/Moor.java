@@ -2,6 +2,7 @@ package io.moorage.cli;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.help.CommandOverview;
 import io.moorage.cli.host.ConfigFile;
 import io.moorage.cli.mesos.MesosArguments;
 import java.util.Arrays;
@@ -15,22 +16,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command line. */
-@Command(
-        name = "moor",
-        description = "Moorage, a cluster manager that succeeds Apache Mesos.",
-        synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Run 'moor help COMMAND' for details. The master address comes from --master, MOOR_MASTER "
-                    + "or the last 'moor up'.",
-            "'moor classpath mesos|spark' prints the jar that connects a libmesos framework or Spark.",
-            "Exit codes: 0 success, 1 failed or rejected, 2 invalid usage, 3 master unreachable."
-        })
+@Command(name = "moor")
 public final class Moor {
     private static final int USAGE_WIDTH = 120;
     private static final String BATCH_RUN = "batch run";
 
-    /** In the order of the help. */
+    /** Each also needs a line in {@code help/commands.txt}. */
     private static final Map<String, Function<Surroundings, Object>> VERBS = verbs();
 
     /** Those that take Mesos' own flags, too. */
@@ -86,7 +77,8 @@ public final class Moor {
                 ConfigFile.apply(described, warning -> Failures.warn(warning, surroundings), args);
             }
         } else {
-            VERBS.forEach((name, make) -> line.addSubcommand(name, make.apply(surroundings)));
+            commands(surroundings).forEach(line::addSubcommand);
+            CommandOverview.install(line);
         }
         line.setUsageHelpWidth(USAGE_WIDTH);
         // In "curl -d @file", the file is the task's.
@@ -97,6 +89,13 @@ public final class Moor {
         line.setParameterExceptionHandler((wrong, arguments) -> wrongUsage(wrong, surroundings, arguments));
         line.setExecutionExceptionHandler((broken, commandLine, parsed) -> bug(broken, surroundings));
         return line;
+    }
+
+    /** Returns all commands by name. */
+    static Map<String, CommandLine> commands(Surroundings surroundings) {
+        var commands = new LinkedHashMap<String, CommandLine>();
+        VERBS.forEach((name, make) -> commands.put(name, new CommandLine(make.apply(surroundings))));
+        return commands;
     }
 
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {
@@ -132,6 +131,7 @@ public final class Moor {
 
     private static Map<String, Function<Surroundings, Object>> verbs() {
         var verbs = new LinkedHashMap<String, Function<Surroundings, Object>>();
+        verbs.put("init", InitVerb::new);
         verbs.put("run", RunVerb::new);
         verbs.put("ps", PsVerb::new);
         verbs.put("top", TopVerb::new);
@@ -181,6 +181,7 @@ public final class Moor {
         verbs.put("master", MasterVerb::new);
         verbs.put("agent", AgentVerb::new);
         verbs.put("proxy", ProxyVerb::new);
+        verbs.put("completion", CompletionVerb::new);
         verbs.put("version", VersionVerb::new);
         ServiceLoader.load(MoreVerbs.class)
                 .forEach(more -> more.verbs().forEach((name, make) -> verbs.put(name, make::apply)));

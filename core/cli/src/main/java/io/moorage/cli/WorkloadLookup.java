@@ -25,10 +25,15 @@ final class WorkloadLookup {
     }
 
     WorkloadCommands find(String id) {
+        return findIfPresent(id).orElseThrow(() -> unknown(id));
+    }
+
+    /** Returns empty if nothing matches. Still fails if the ID is ambiguous or a plugin is unavailable. */
+    Optional<WorkloadCommands> findIfPresent(String id) {
         var unavailable = new ArrayList<FailedException>();
         var workloads = KindClient.search(master, id, adapters.keySet(), unavailable::add);
         if (workloads.size() == 1 && id.startsWith(workloads.getFirst().kind().reference(""))) {
-            return new KindCommands(verb, workloads.getFirst());
+            return Optional.of(new KindCommands(verb, workloads.getFirst()));
         }
         var found = new ArrayList<WorkloadCommands>();
         adapters.values().forEach(adapter -> found.addAll(adapter.find(id, !workloads.isEmpty())));
@@ -43,10 +48,10 @@ final class WorkloadLookup {
                 throw unavailable.getFirst();
             }
         }
-        if (found.size() != 1) {
-            throw found.isEmpty() ? unknown(id) : ambiguous(id, found);
+        if (found.size() > 1) {
+            throw ambiguous(id, found);
         }
-        return found.getFirst();
+        return found.stream().findFirst();
     }
 
     private Optional<PlacedTask> task(String id) {
@@ -65,7 +70,7 @@ final class WorkloadLookup {
                 "Use a longer, unique ID, or KIND:ID. Prefix an app ID with '/', or use 'moor jobs' or 'moor batch' to select a job.");
     }
 
-    private FailedException unknown(String id) {
+    FailedException unknown(String id) {
         var suggestions = adapters.values().stream()
                 .flatMap(adapter -> adapter.suggestion().stream())
                 .map(" "::concat)

@@ -304,7 +304,9 @@ class ReadingVerbsTest {
         var json = terminal.run("events", "-o", "json").output().lines().toList();
 
         // then
-        assertThat(result.output()).contains("TASK_UPDATED", "{\"taskId\":\"t\"}", "plain");
+        assertThat(result.output().lines())
+                .containsExactly(
+                        "2026-11-22T12:00:00Z~ info     Task updated.", "2026-11-22T12:00:00Z~ info     Message.");
         assertThat(json.getFirst()).isEqualTo("{\"id\":\"7\",\"type\":\"TASK_UPDATED\",\"data\":{\"taskId\":\"t\"}}");
         assertThat(json.getLast()).contains("\"id\":\"8\"", "\"data\":\"plain\"");
     }

@@ -129,7 +129,7 @@ class BuildCommandTest {
         moor.write("core/cli/src/main/java/Other.java", "class Other {}\n");
 
         // when
-        for (String command : new String[] {"down", "ps", "run", "help", "version"}) {
+        for (String command : new String[] {"down", "ps", "run", "init", "version"}) {
             assertThat(moor.run(NOTHING, command).output()).contains("moor.jar\n" + command);
         }
 

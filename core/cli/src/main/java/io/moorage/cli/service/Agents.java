@@ -55,6 +55,14 @@ public final class Agents {
                 "List the agents with 'moor agents'.");
     }
 
+    /** Returns the IDs of the agents that {@link #find} would consider; none if the master rejects the request. */
+    public List<String> matching(String name) {
+        return Json.elements(master.get(ROOT + PARTIAL).json().path("agents")).stream()
+                .filter(agent -> isMeant(agent, name))
+                .map(agent -> agent.path("id").asText())
+                .toList();
+    }
+
     private static boolean isMeant(JsonNode agent, String said) {
         var id = agent.path("id").asText();
         return id.equals(said)

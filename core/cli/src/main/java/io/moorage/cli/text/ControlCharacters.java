@@ -13,4 +13,9 @@ public final class ControlCharacters {
         return UNSAFE.matcher(text.replace("\r\n", "\n"))
                 .replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0)));
     }
+
+    /** Also escapes tabs and line feeds, so that the text cannot add a line to the output. */
+    public static String escapeLine(String text) {
+        return escape(text).replace("\n", "\\n").replace("\t", "\\t");
+    }
 }

@@ -1,0 +1,68 @@
+package io.moorage.cli.events;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.text.Words;
+import io.moorage.master.changes.Notice;
+import io.moorage.master.changes.Subject;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The master's list of recent changes. Unlike the event stream, it has a time for each. Older masters have none. */
+public final class ChangeHistory {
+    private static final String PATH = "/moorage/v1/lists/changes?limit=500";
+
+    private final MasterClient master;
+
+    /** The times of each message, the newest first. */
+    private final Map<Subject.Type, Map<String, Deque<Instant>>> times = new EnumMap<>(Subject.Type.class);
+
+    public ChangeHistory(MasterClient master) {
+        this.master = master;
+    }
+
+    /** Returns the latest changes, the oldest first. */
+    public List<EventLine> lines() {
+        return read("").reversed();
+    }
+
+    /** Returns the time of a change. Repeated calls return the times of earlier changes with the same message. */
+    Optional<Instant> takeLatestTime(Notice notice) {
+        var byMessage = times.computeIfAbsent(notice.subject().type(), this::timesByMessage);
+        return Optional.ofNullable(byMessage.get(notice.message())).map(Deque::poll);
+    }
+
+    private Map<String, Deque<Instant>> timesByMessage(Subject.Type type) {
+        var byMessage = new HashMap<String, Deque<Instant>>();
+        for (var line : read("&type=" + type.label())) {
+            byMessage
+                    .computeIfAbsent(line.notice().message(), message -> new ArrayDeque<>())
+                    .add(line.at());
+        }
+        return byMessage;
+    }
+
+    private List<EventLine> read(String filter) {
+        return Json.elements(master.get(PATH + filter).json().path("items")).stream()
+                .flatMap(item -> line(item).stream())
+                .toList();
+    }
+
+    private static Optional<EventLine> line(JsonNode item) {
+        var subject = item.at("/subject/type").asText().equals(Subject.Type.TASK.label())
+                ? new Subject(Subject.Type.TASK, item.at("/subject/id").asText())
+                : Subject.CLUSTER;
+        var notice = new Notice(
+                subject,
+                item.path("status").asText().equals("warning"),
+                item.path("message").asText());
+        return Words.instant(item.path("at").asText()).map(at -> new EventLine(at, false, notice));
+    }
+}

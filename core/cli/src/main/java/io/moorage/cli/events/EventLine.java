@@ -1,0 +1,24 @@
+package io.moorage.cli.events;
+
+import io.moorage.cli.service.Task;
+import io.moorage.cli.text.ControlCharacters;
+import io.moorage.master.changes.Notice;
+import io.moorage.master.changes.Subject;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** One line of {@code moor events}. An estimated time is marked with a tilde. */
+public record EventLine(Instant at, boolean estimated, Notice notice) {
+    public String text() {
+        var subject = notice.subject();
+        String message = subject.type() == Subject.Type.TASK
+                ? notice.message().replace(subject.id(), Task.name(subject.id()))
+                : notice.message();
+        return "%s%s %-7s  %s"
+                .formatted(
+                        at.truncatedTo(ChronoUnit.SECONDS),
+                        estimated ? "~" : " ",
+                        notice.warning() ? "warning" : "info",
+                        ControlCharacters.escapeLine(message));
+    }
+}
