@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param unavailability the scheduled maintenance of the agent's machine, if any
  * @param missingRuntimes the runtimes that the agent reports as unavailable, such as {@link RuntimeStatus#DOCKER}
  * @param agentResources all resources of the agent, whether free or not, if the master reports them
+ * @param quotaLimits the lowest quota limit of each resource among the role and its ancestors, whether used or not
  */
 public record Offer(
         OfferId id,
@@ -34,8 +35,14 @@ public record Offer(
         List<ExecutorId> executorIds,
 
         @Compatible("Without it, a scheduler estimates the agent's size from its offers.")
-        Optional<Resources> agentResources) {
+        Optional<Resources> agentResources,
+
+        @Compatible("Without it, a scheduler assumes that the role has no limits.")
+        SortedMap<String, Value.Scalar> quotaLimits) {
     public Offer {
+        quotaLimits = quotaLimits == null || quotaLimits.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(quotaLimits));
         agentResources = agentResources == null ? Optional.empty() : agentResources;
         missingRuntimes = missingRuntimes == null ? List.of() : List.copyOf(missingRuntimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
@@ -43,6 +50,38 @@ public record Offer(
         domain = domain == null ? Optional.empty() : domain;
         unavailability = unavailability == null ? Optional.empty() : unavailability;
         executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
+    }
+
+    /** Creates an offer to a role without quota limits. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability,
+            List<String> missingRuntimes,
+            List<ExecutorId> executorIds,
+            Optional<Resources> agentResources) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                executorIds,
+                agentResources,
+                Collections.emptySortedMap());
     }
 
     /** Creates an offer of an agent that runs no executor of the framework. */

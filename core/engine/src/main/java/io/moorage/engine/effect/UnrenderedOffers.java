@@ -4,14 +4,20 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.LongStream;
 
 /**
@@ -19,6 +25,9 @@ import java.util.stream.LongStream;
  * render them.
  */
 public record UnrenderedOffers(ClusterState state, List<Column> columns) {
+    private static final BinaryOperator<Scalar> LOWER =
+            BinaryOperator.minBy(Comparator.comparingLong(Scalar::thousandths));
+
     public UnrenderedOffers {
         columns = List.copyOf(columns);
     }
@@ -35,12 +44,14 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
         var rendered = new ArrayList<Offer>();
         for (var column : columns) {
             var offers = column.offers();
+            var limits = quotaLimits(offers.claimant().role());
             for (int row = 0; row < offers.size(); row++) {
                 rendered.add(render(
                         column.firstNumber() + row,
                         offers.claimant(),
                         offers.agents().get(row),
-                        offers.resources().get(row)));
+                        offers.resources().get(row),
+                        limits));
             }
         }
         return new SchedulerEvent.Offers(rendered);
@@ -55,7 +66,22 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
                 .toList();
     }
 
-    private Offer render(long number, Claimant claimant, AgentId agentId, Resources resources) {
+    /** Returns the lowest limit of each resource among the role and its ancestors. */
+    private SortedMap<String, Scalar> quotaLimits(Role role) {
+        var lowest = new TreeMap<String, Scalar>();
+        var roles = state.decided().roles();
+        var path = role.value();
+        for (int end = path.length(); end > 0 && !roles.isEmpty(); end = path.lastIndexOf('/', end - 1)) {
+            var decided = roles.get(end == path.length() ? role : new Role(path.substring(0, end)));
+            if (decided != null) {
+                decided.quota().limits().forEach((name, limit) -> lowest.merge(name, limit, LOWER));
+            }
+        }
+        return lowest;
+    }
+
+    private Offer render(
+            long number, Claimant claimant, AgentId agentId, Resources resources, SortedMap<String, Scalar> limits) {
         LiveAgent agent = state.agent(agentId).orElseThrow();
         var info = agent.info();
         return new Offer(
@@ -75,6 +101,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
                         : agent.executorsOf(claimant.frameworkId()).stream()
                                 .map(executor -> executor.info().executorId())
                                 .toList(),
-                Optional.of(info.resources()));
+                Optional.of(info.resources()),
+                limits);
     }
 }

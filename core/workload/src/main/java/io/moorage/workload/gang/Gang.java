@@ -1,9 +1,13 @@
 package io.moorage.workload.gang;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
+import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Tasks of one role that are launched in one batch or not at all. A gang of one member places a single task.
@@ -33,6 +37,35 @@ public record Gang(String id, int priority, List<Member> members, Map<String, Li
 
     public Gang(String id, List<Member> members) {
         this(id, 0, members, Map.of());
+    }
+
+    /**
+     * Returns the name of a resource of which the members together need more than its limit.
+     *
+     * @param limits the role's {@link io.moorage.api.Offer#quotaLimits}
+     */
+    public Optional<String> exceededLimit(Map<String, Scalar> limits) {
+        if (limits.isEmpty()) {
+            return Optional.empty();
+        }
+        var total = total();
+        return limits.entrySet().stream()
+                .filter(limit ->
+                        total.thousandths(limit.getKey()) > limit.getValue().thousandths())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Returns the scalar resources of all members and their volumes. */
+    Resources total() {
+        long volumesMib = members.stream()
+                .flatMap(member -> member.volumes().stream())
+                .flatMap(request -> request.volumes().stream())
+                .mapToLong(VolumeSpec::sizeMib)
+                .sum();
+        return members.stream()
+                .map(member -> member.spec().sizes().toResources())
+                .reduce(Resources.of(0, 0, (double) volumesMib), Resources::plus);
     }
 
     public Role role() {

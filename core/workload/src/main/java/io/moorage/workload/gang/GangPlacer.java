@@ -26,7 +26,8 @@ import java.util.TreeMap;
 
 /**
  * All-or-nothing placement. In each role, one gang at a time may hold offers while it collects enough of them, for at
- * most {@link #HOLD_MAX}. A gang that would not fit the known agents even if they were idle holds nothing.
+ * most {@link #HOLD_MAX}. A gang that would not fit the known agents even if they were idle, or that exceeds its
+ * role's quota limit, holds nothing.
  *
  * <p>Pass every event to {@link #on} and offers to {@link #offered}. End each turn with {@link #settle}, and set a timer
  * for {@link #wakeAt}. Waiting gangs are not stored, so submit them again after a restart.

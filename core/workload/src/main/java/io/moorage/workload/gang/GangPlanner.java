@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
  * the agents if possible, and otherwise packed (first fit decreasing), so an exact fit of mixed sizes can be missed.
  */
 final class GangPlanner {
+    /** Less than the whole requirement, so that an exclusion is reported before other agents' failed constraints. */
+    private static final double EXCLUDED_MISSING = 0;
+
     private static final Comparator<Verdict.No> CLOSEST =
             Comparator.comparing(Verdict.No::reason).thenComparingDouble(no -> -no.missing());
 
@@ -31,6 +34,7 @@ final class GangPlanner {
     GangPlanner(PersistentVolumes volumes) {
         this.volumes = volumes;
         var deciders = new ArrayList<>(TaskCandidate.deciders("constraints", Work::candidate));
+        deciders.addFirst(GangPlanner::checkExcluded);
         deciders.add(GangPlanner::checkPorts);
         matcher = new OfferMatcher<>(
                 volumes.deciders((work, offer) -> work.member().volumes(), deciders));
@@ -45,6 +49,7 @@ final class GangPlanner {
                                 member.name(),
                                 member.ports(),
                                 member.volumes(),
+                                member.excludedAgents(),
                                 member.spec().sizes(),
                                 member.spec().claim(),
                                 member.spec().constraints(),
@@ -109,6 +114,7 @@ final class GangPlanner {
                         .flatMap(volumes::find)
                         .isPresent())
                 .thenComparing(member -> !member.preferredPorts().isEmpty())
+                .thenComparingInt(member -> member.excludedAgents().size())
                 .thenComparingInt(member -> member.spec().sizes().others().size())
                 .thenComparing(member ->
                         member.spec().constraints().stream().anyMatch(constraint -> !constraint.dependsOnPeers()))
@@ -128,6 +134,16 @@ final class GangPlanner {
                 .filter(other -> other.component().equals(member.component()))
                 .count();
         return new TaskCandidate(member.spec(), running.size() + count, offers, running.stream());
+    }
+
+    private static Verdict checkExcluded(Work work, AgentOffer offer) {
+        var reason = work.member().excludedAgents().get(offer.agentId());
+        return reason == null
+                ? Verdict.YES
+                : new Verdict.No(
+                        Verdict.Reason.CONSTRAINT,
+                        "agent '%s' %s".formatted(offer.agentId().value(), reason),
+                        EXCLUDED_MISSING);
     }
 
     private static Verdict checkPorts(Work work, AgentOffer offer) {

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
@@ -36,6 +37,8 @@ final class GangQueue {
     private final OfferHold hold = new OfferHold();
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
     private Instant reviveAt = Instant.MIN;
+    /** The role's limits as of its latest offer. */
+    private Map<String, Scalar> quotaLimits = Map.of();
 
     private static final class Waiting {
         Gang gang;
@@ -99,7 +102,10 @@ final class GangQueue {
 
     /** Launches up to {@code room} members, adds the offers that it neither uses nor holds to {@code rest}, and returns the room left. */
     int offered(Turn turn, List<Offer> fresh, int room, List<Offer> rest) {
-        fresh.forEach(offer -> agents.observe(offer, turn.now()));
+        for (var offer : fresh) {
+            agents.observe(offer, turn.now());
+            quotaLimits = offer.quotaLimits();
+        }
         var all = Stream.concat(hold.takeOffers().stream(), fresh.stream()).toList();
         var combined = AgentOffer.combine(all, turn.now());
         var available = new ArrayList<>(combined);
@@ -171,6 +177,7 @@ final class GangQueue {
         return waiting.values().stream()
                 .filter(entry -> entry.gang.members().size() > 1 && (entry.holds == 0 || !hold.paused(now)))
                 .sorted(Comparator.comparing(entry -> entry.lastHold))
+                .filter(entry -> entry.gang.exceededLimit(quotaLimits).isEmpty())
                 .filter(entry -> agents.plan(entry.gang).complete())
                 .findFirst();
     }
@@ -223,7 +230,9 @@ final class GangQueue {
             var plan = entry.lastPlan.map(last -> agents.plan(entry.gang).complete() ? last : agents.plan(entry.gang));
             var spec =
                     plan.flatMap(GangPlan::unplaced).orElse(members.getFirst()).spec();
-            var message = plan.map(failed -> message(entry.gang, failed)).orElse("Waiting for offers.");
+            var message = limitMessage(entry.gang)
+                    .or(() -> plan.map(failed -> message(entry.gang, failed)))
+                    .orElse("Waiting for offers.");
             return new WaitingWork(
                     id,
                     frameworkId,
@@ -234,6 +243,22 @@ final class GangQueue {
                     List.of(message),
                     spec.secrets().names());
         });
+    }
+
+    private Optional<String> limitMessage(Gang gang) {
+        var subject = gang.members().size() == 1
+                ? "Cannot place '%s': it needs"
+                        .formatted(gang.members().getFirst().name())
+                : "Cannot start the %d members together: they need"
+                        .formatted(gang.members().size());
+        return gang.exceededLimit(quotaLimits)
+                .map(name -> "%s %s %s, but the quota limit for role '%s' is %s. Raise the limit or request less."
+                        .formatted(
+                                subject,
+                                new Scalar(gang.total().thousandths(name)),
+                                name,
+                                gang.role().value(),
+                                quotaLimits.get(name)));
     }
 
     private String message(Gang gang, GangPlan plan) {

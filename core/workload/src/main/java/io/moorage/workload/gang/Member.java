@@ -1,10 +1,12 @@
 package io.moorage.workload.gang;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeRequest;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,7 @@ import java.util.Optional;
  *     constraints such as UNIQUE apply within it
  * @param index the member's number in its component
  * @param ports the number of host ports to assign
+ * @param excludedAgents the agents that the member must not use, each with a reason that completes "agent 'ID' ..."
  */
 @Experimental(since = "0.2")
 public record Member(
@@ -22,9 +25,21 @@ public record Member(
         TaskSpec spec,
         int ports,
         List<Integer> preferredPorts,
-        Optional<VolumeRequest> volumes) {
+        Optional<VolumeRequest> volumes,
+        Map<AgentId, String> excludedAgents) {
     public Member {
         preferredPorts = List.copyOf(preferredPorts);
+        excludedAgents = Map.copyOf(excludedAgents);
+    }
+
+    public Member(
+            String component,
+            int index,
+            TaskSpec spec,
+            int ports,
+            List<Integer> preferredPorts,
+            Optional<VolumeRequest> volumes) {
+        this(component, index, spec, ports, preferredPorts, volumes, Map.of());
     }
 
     public Member(String component, int index, TaskSpec spec, int ports) {
@@ -41,12 +56,18 @@ public record Member(
                 preferredPorts,
                 wanted.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new VolumeRequest(workload + "/" + name(), spec.claim(), wanted)));
+                        : Optional.of(new VolumeRequest(workload + "/" + name(), spec.claim(), wanted)),
+                excludedAgents);
     }
 
     /** Returns a copy that gets these ports, such as those of its previous task, if all are free on its agent. */
     public Member withPreferredPorts(List<Integer> preferred) {
-        return new Member(component, index, spec, ports, preferred, volumes);
+        return new Member(component, index, spec, ports, preferred, volumes, excludedAgents);
+    }
+
+    /** Returns a copy that is not placed on these agents. */
+    public Member withExcludedAgents(Map<AgentId, String> reasons) {
+        return new Member(component, index, spec, ports, preferredPorts, volumes, reasons);
     }
 
     /** Returns {@code COMPONENT-INDEX}. */

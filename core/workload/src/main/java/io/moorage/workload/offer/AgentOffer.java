@@ -188,6 +188,11 @@ public final class AgentOffer {
                 claim.reserved(), reserved -> claim.usable(left).flattened());
     }
 
+    /** Returns the role's {@link Offer#quotaLimits}. */
+    public SortedMap<String, Value.Scalar> quotaLimits() {
+        return first.quotaLimits();
+    }
+
     /** Returns the agent's maintenance window if it is in progress or starts within {@link #SOON}. */
     public Optional<Unavailability> leaving() {
         return leaving;

@@ -65,7 +65,7 @@ final class GangLaunches {
         return state.liveCount() < JobLimits.LIVE_MAX ? placer.offered(turn, offers) : offers;
     }
 
-    private static Gang gang(Job job) {
+    static Gang gang(Job job) {
         var members = IntStream.range(0, job.tasks())
                 .mapToObj(rank -> new Member("rank", rank, job.definition().spec(), 1))
                 .toList();

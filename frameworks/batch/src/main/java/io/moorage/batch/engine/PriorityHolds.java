@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
 import io.moorage.workload.offer.AgentOffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ final class PriorityHolds {
 
     private final BatchState state;
     private final Map<Place, Seen> seen = new LinkedHashMap<>();
+    private final Map<Role, Map<String, Scalar>> quotaLimits = new HashMap<>();
     /** After the last lower task, a gang needs time to receive all its offers together. */
     private final Map<Job, Instant> heldUntil = new HashMap<>();
 
@@ -40,12 +42,16 @@ final class PriorityHolds {
     }
 
     void observe(List<AgentOffer> offers, Instant now) {
-        offers.forEach(offer -> seen.put(Place.of(offer), new Seen(offer, now)));
+        for (var offer : offers) {
+            seen.put(Place.of(offer), new Seen(offer, now));
+            quotaLimits.put(offer.role(), offer.quotaLimits());
+        }
         heldUntil.values().removeIf(now::isAfter);
     }
 
     void clear() {
         seen.clear();
+        quotaLimits.clear();
         heldUntil.clear();
     }
 
@@ -70,7 +76,7 @@ final class PriorityHolds {
         return held;
     }
 
-    /** Returns one place for each task that would fit, or none if only a part of a gang would. */
+    /** Returns one place for each task that would fit, or none if a gang would fit only in part or exceeds its quota. */
     private List<Place> fitting(Job job, Collection<Place> places, Map<Place, Resources> lower, Instant now) {
         var spec = job.definition().spec();
         boolean gang = job.definition().gang();
@@ -91,7 +97,13 @@ final class PriorityHolds {
                 found.add(place);
             }
         }
-        return gang && found.size() < job.tasks() ? List.of() : found;
+        return gang && (found.size() < job.tasks() || exceedsQuota(job)) ? List.of() : found;
+    }
+
+    private boolean exceedsQuota(Job gang) {
+        var limits = quotaLimits.getOrDefault(gang.definition().role(), Map.of());
+        return !limits.isEmpty()
+                && GangLaunches.gang(gang).exceededLimit(limits).isPresent();
     }
 
     private Map<Place, Resources> usedBelow(int priority) {
