@@ -59,6 +59,12 @@ final class BatchRunVerb extends AskingVerb {
     @Option(names = "--time-limit", paramLabel = "SECONDS", description = "kill the task after this long")
     private Optional<Integer> timeLimit = Optional.empty();
 
+    @Option(
+            names = "--unreachable-timeout",
+            paramLabel = "SECONDS",
+            description = "fail once the task's agent has been unreachable this long (default: ${DEFAULT-VALUE})")
+    private int unreachableTimeoutSeconds = 300;
+
     private int commandExitCode;
 
     BatchRunVerb(Surroundings surroundings) {
@@ -108,6 +114,7 @@ final class BatchRunVerb extends AskingVerb {
                 .put("cpus", cpus)
                 .put("mem", mem)
                 .put("gpus", gpus)
+                .put("unreachableTimeoutSeconds", unreachableTimeoutSeconds)
                 .put("forgetAfterSeconds", FORGET_AFTER_SECONDS);
         image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
         role.ifPresent(name -> json.put("role", name));

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Anything may happen in any order: users, crashes, lost agents, restarts, lost batches. At every step the host sees to it that no
- * index runs twice at a time; no job has more under way than its concurrency. When calm returns every task has ended as its agent saw
+ * index runs twice at a time; no launch takes a job above its concurrency on the reachable agents. When calm returns every task has ended as its agent saw
  * it end, or is said to have ended unseen.
  */
 @Tag("simulation")
@@ -46,9 +48,10 @@ class RandomWalkTest {
         }
         // when
         for (int step = 0; step < STEPS; step++) {
+            var before = host.live().stream().map(BatchTask::id).collect(Collectors.toSet());
             step(host, random);
             enforceTimeLimits(host);
-            checkConcurrency(host, seed, step);
+            checkConcurrency(host, before, seed, step);
         }
         host.world().agentIds().stream().filter(id -> !host.world().up(id)).forEach(host::agentUp);
         host.world().restart();
@@ -152,15 +155,19 @@ class RandomWalkTest {
         }
     }
 
-    private static void checkConcurrency(BatchHost host, long seed, int step) {
-        Map<String, Integer> live = new HashMap<>();
-        host.live().forEach(task -> live.merge(task.job(), 1, Integer::sum));
-        live.forEach((job, count) -> {
+    /** An agent that returns can take a job above its concurrency, but a launch cannot. */
+    private static void checkConcurrency(BatchHost host, Set<TaskId> before, long seed, int step) {
+        host.live().stream().collect(Collectors.groupingBy(BatchTask::job)).forEach((job, tasks) -> {
             var stored = host.world().committed().get("job:" + job);
             assertThat(stored)
                     .as("seed %d step %d: a job with live tasks is kept", seed, step)
                     .isNotNull();
-            assertThat(count)
+            if (tasks.stream().map(BatchTask::id).allMatch(before::contains)) {
+                return;
+            }
+            assertThat(tasks.stream()
+                            .filter(task -> host.world().up(task.info().agentId()))
+                            .count())
                     .as("seed %d step %d: %s", seed, step, job)
                     .isLessThanOrEqualTo(
                             BatchHost.json(stored).at("/definition/concurrency").asInt());

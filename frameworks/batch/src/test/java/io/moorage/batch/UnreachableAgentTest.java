@@ -12,6 +12,40 @@ class UnreachableAgentTest {
     private final AgentId lost = host.addAgent("lost", 2);
 
     @Test
+    void shouldContinueTheArrayByDefaultAndNeverRelaunchTheLostIndex() {
+        loseFirstTask("'retry':{'attempts':3}");
+        host.runAll();
+        assertThat(states()).containsExactly("live", "succeeded");
+
+        host.world().restart();
+        host.world().advance(Duration.ofDays(3));
+        host.runAll();
+        assertThat(states()).containsExactly("live", "succeeded");
+        host.agentUp(lost);
+        host.runAll();
+
+        assertThat(states()).containsExactly("succeeded", "succeeded");
+        assertThat(host.tasks()).hasSize(2);
+    }
+
+    @Test
+    void shouldLaunchNothingWhileReturnedTasksExceedTheConcurrency() {
+        host.submit("{'id':'job','command':'x','array':3,'concurrency':1}");
+        host.start();
+        host.addAgent("other", 2);
+        host.world().agentDown(lost);
+        assertThat(host.start()).hasSize(2);
+        assertThat(host.get("/job").path("why").toString()).contains("concurrency limit (1 active)");
+
+        host.agentUp(lost);
+        assertThat(host.start()).hasSize(2);
+        host.exit(host.live().getLast(), 0);
+        host.start();
+
+        assertThat(states()).containsExactly("live", "succeeded", "waiting");
+    }
+
+    @Test
     void shouldContinueTheArrayAndKeepTheDeadlineThroughAFailover() {
         loseFirstTask("'unreachableTimeoutSeconds':100,'retry':{'attempts':3}");
         host.runAll();

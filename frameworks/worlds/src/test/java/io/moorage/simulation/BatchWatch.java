@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 
 /**
  * One job of the batch framework and what the kernels run of it. At each step no index runs twice and no more at once than the job's
- * concurrency; in the end every index has the exit code of its own command, or the signal that the weather sent, or it is said that
+ * concurrency, apart from tasks that have been unreachable; in the end every index has the exit code of its own command, or the signal that the weather sent, or it is said that
  * nobody saw how it ended.
  */
 final class BatchWatch {
@@ -33,9 +34,12 @@ final class BatchWatch {
     /** The exit codes that the commands of {@link #createMixed} end with. */
     private static final int CODES = 3;
 
+    private static final String TASK_KEY = "task:";
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final SimCluster cluster;
+    /** The tasks whose slot was freed. They can return and run beside the tasks that took it. */
+    private final Set<String> everUnreachable = new HashSet<>();
 
     BatchWatch(SimCluster cluster) {
         this.cluster = cluster;
@@ -94,6 +98,7 @@ final class BatchWatch {
      * that an operator gave up or took down, for its framework was told that it is over.
      */
     void look() {
+        recordUnreachableTasks();
         var indices = new HashSet<String>();
         var perFramework = new HashMap<FrameworkId, Integer>();
         for (var config : running()) {
@@ -104,8 +109,24 @@ final class BatchWatch {
                 throw cluster.world()
                         .broken("Task '%s' runs at the same time as another task with its index.".formatted(taskId));
             }
-            if (perFramework.merge(config.frameworkId(), 1, Integer::sum) > CONCURRENCY) {
+            if (!everUnreachable.contains(taskId)
+                    && perFramework.merge(config.frameworkId(), 1, Integer::sum) > CONCURRENCY) {
                 throw cluster.world().broken("More than %d tasks run at once.".formatted(CONCURRENCY));
+            }
+        }
+    }
+
+    /** Reads the stored launches, because a task that an agent has not started yet can be unreachable too. */
+    private void recordUnreachableTasks() {
+        var decided = cluster.master().image().decided();
+        for (var agent : decided.agents().values()) {
+            if (agent.standing() == AdmittedAgent.Standing.UNREACHABLE) {
+                var field = "\"agent\":\"%s\"".formatted(agent.id().value());
+                decided.plugin(BATCH).entries().forEach((key, launch) -> {
+                    if (key.startsWith(TASK_KEY) && launch.toUtf8().contains(field)) {
+                        everUnreachable.add(key.substring(TASK_KEY.length()));
+                    }
+                });
             }
         }
     }

@@ -128,11 +128,14 @@ public final class Job {
         };
     }
 
-    /** Returns how many more tasks the concurrency limit allows. Unreachable tasks count unless the job has a timeout for them. */
+    /** Returns how many more tasks the concurrency limit allows. */
     public int freeSlots() {
-        return definition.concurrency()
-                - live.size()
-                + (definition.unreachable().timeout().isPresent() ? unreachable : 0);
+        return Math.max(0, definition.concurrency() - usedSlots());
+    }
+
+    /** Returns the number of tasks that count toward the concurrency limit. Unreachable tasks do not. */
+    public int usedSlots() {
+        return live.size() - unreachable;
     }
 
     /** Returns whether this is a gang that has lost a member, so that the others must be killed. */

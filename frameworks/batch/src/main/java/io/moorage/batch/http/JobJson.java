@@ -132,7 +132,7 @@ final class JobJson {
         }
         if (job.freeSlots() <= 0) {
             sentences.add("%s waiting because the job has reached its concurrency limit (%d active)."
-                    .formatted(tasksAre(job.waiting()), job.live().size()));
+                    .formatted(tasksAre(job.waiting()), job.usedSlots()));
         } else if (pausedUntil(job, now).isPresent()) {
             sentences.add("%s delayed for another %.1f s after recent launch failures."
                     .formatted(
