@@ -6,7 +6,6 @@ import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.cluster.Instance;
-import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.Placeholders;
 import io.moorage.engines.model.Variables;
@@ -15,7 +14,6 @@ import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.Workload.State;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,12 +38,16 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
                     : report.state(State.STOPPING);
         }
         var spec = clusters.spec(cluster);
-        instances.stream()
-                .flatMap(task -> activity(task).stream())
-                .findFirst()
-                .ifPresent(message -> report.state(State.STARTING).message(message));
-        spec.components().values().forEach(component -> addComponent(report, component));
-        addFailures(report, spec);
+        var progress =
+                instances.stream().flatMap(task -> activity(task).stream()).findFirst();
+        if (progress.isPresent()) {
+            report.state(State.STARTING);
+        }
+        for (var component : spec.components().values()) {
+            var waiting = addComponent(report, component);
+            progress = waiting.isPresent() ? waiting : progress;
+        }
+        new FailureReport(clusters, cluster, now).addTo(report, progress);
         var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, cluster.id()));
         for (var component : spec.components().values()) {
             clusters.first(cluster.id(), component).ifPresent(first -> {
@@ -62,7 +64,8 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return report;
     }
 
-    private void addComponent(Workload report, Component component) {
+    /** Adds a component, and returns why it is waiting for an agent if it is. */
+    private Optional<String> addComponent(Workload report, Component component) {
         int ready = clusters.ready(cluster.id(), component);
         int desired = clusters.desired(cluster, component);
         if (component.scaling().scalable()) {
@@ -70,31 +73,16 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         } else {
             report.component(component.name(), ready, desired);
         }
-        controller
-                .waiting(cluster, component)
-                .ifPresent(work -> report.waiting(work).message(String.join(" ", work.sentences())));
+        var waiting = controller.waiting(cluster, component);
+        waiting.ifPresent(report::waiting);
+        return waiting.map(work -> String.join(" ", work.sentences()));
     }
 
-    /** Adds final failures last, so that their message is the one shown. */
-    private void addFailures(Workload report, ClusterSpec spec) {
-        spec.components().keySet().stream()
-                .flatMap(name ->
-                        clusters
-                                .history(cluster.id(), name)
-                                .failure()
-                                .map(failure -> Map.entry(name, failure))
-                                .stream())
-                .sorted(Comparator.comparing(entry -> entry.getValue().permanent()))
-                .forEach(entry -> {
-                    var failure = entry.getValue();
-                    report.task(entry.getKey(), failure.taskId(), failure.agentId(), TaskState.TASK_FAILED);
-                    if (failure.permanent()) {
-                        report.state(State.FAILED);
-                    }
-                    if (failure.delaysLaunch(now)) {
-                        report.message(failure.message());
-                    }
-                });
+    private String stopHint(Instance task) {
+        var component = clusters.spec(cluster).components().get(task.launch().component());
+        return component == null || component.program().stopHint().isEmpty()
+                ? ""
+                : ". " + component.program().stopHint();
     }
 
     private Optional<String> activity(Instance task) {
@@ -107,7 +95,8 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return switch (task.goal()) {
             case DRAIN ->
                 Optional.of("Decommissioning " + name + elapsed
-                        + (seconds < 60 ? "" : "; scale with --force to stop it now"));
+                        + (seconds < 60 ? "" : "; scale with --force to stop it now")
+                        + (seconds > 0 ? stopHint(task) : ""));
             case STOP -> Optional.of("Stopping " + name);
             case RUN ->
                 task.ready()

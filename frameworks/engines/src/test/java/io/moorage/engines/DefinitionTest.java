@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class DefinitionTest {
     private final EngineHost engine = new EngineHost();
@@ -40,6 +43,36 @@ class DefinitionTest {
 
         assertThat(host.live()).isEqualTo(tasks);
         assertThat(engine.field("/state")).isEqualTo("READY");
+    }
+
+    @Test
+    void shouldLaunchTheCustomEngineExample() throws IOException {
+        var yaml = Files.readString(Path.of("../../examples/custom-engine.yaml"));
+        ObjectNode example =
+                new ObjectMapper().valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
+
+        var response = host.requestExactly("POST", PATH, example.put("id", "c").toString());
+        engine.converge();
+
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(201);
+        assertThat(engine.names()).containsExactly("server-0", "worker-0", "worker-1");
+        assertThat(engine.env("server-0")).containsValue("Hello from c\n");
+        assertThat(engine.field("/hints/0/command"))
+                .isEqualTo("curl http://10.0.0.1:%s/starts"
+                        .formatted(engine.env("worker-0").get("SERVER_PORT_HTTP")));
+    }
+
+    @Test
+    void shouldNameReplicationWhenADataNodeIsSlowToDecommission() {
+        host.request("POST", PATH, "{'id': 'c', 'template': 'hadoop', 'volume': 10}");
+        engine.converge();
+
+        host.request("PATCH", PATH + "/c", "{'component': 'datanode', 'count': 1}");
+        host.advance(Duration.ofSeconds(15));
+
+        assertThat(engine.field("/message"))
+                .startsWith("Decommissioning datanode-1")
+                .contains("dfs.replication", "-setrep");
     }
 
     @ParameterizedTest

@@ -3,14 +3,18 @@ package io.moorage.engines;
 import static io.moorage.engines.EngineHost.PATH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
 import io.moorage.testkit.SchedulerHost;
+import io.moorage.testkit.SimTask;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +140,84 @@ class LifecycleTest {
         engine.converge();
 
         assertThat(engine.field("/state")).isEqualTo("READY");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAvoidAnAgentWithASetupErrorUntilTheNextScale(boolean siblingReadyFirst) {
+        // given one worker on each agent, of which one lacks Java
+        engine.start("'components': {'worker': {'count': 0, 'cpus': 3}}");
+        engine.scale(2, "");
+        host.settle(3);
+        var bad = engine.task("worker-1").info().agentId();
+        if (siblingReadyFirst) {
+            engine.converge();
+        }
+
+        // when
+        for (int round = 0; round < 4; round++) {
+            workersOn(bad).forEach(task -> engine.exit(task, 70));
+            engine.report(engine.task("worker-0"), 0);
+            host.restart();
+            host.settle(20);
+        }
+
+        // then
+        assertThat(host.tasks()).hasSize(3);
+        assertThat(engine.field("/message")).contains("toy needs Java 17");
+        assertThat(engine.field("/waiting/0/sentences/0")).isNotEmpty();
+        host.addAgent("c", 4);
+        engine.converge();
+        assertThat(engine.field("/state")).isEqualTo("READY");
+        assertThat(engine.field("/message")).contains("toy needs Java 17", "agent '%s'".formatted(bad.value()));
+        engine.scale(3, "");
+        engine.converge();
+        assertThat(workersOn(bad)).hasSize(1);
+        assertThat(engine.field("/message")).isEmpty();
+    }
+
+    @Test
+    void shouldExplainAnInstanceWhoseVolumeIsOnAnAvoidedAgent() {
+        engine.start("'volume': 10");
+
+        engine.exit(engine.task("head-0"), 80);
+        host.settle(20);
+
+        assertThat(engine.names()).doesNotContain("head-0");
+        assertThat(engine.field("/waiting/0/sentences/0")).contains("had a setup error");
+        assertThat(engine.field("/message")).contains("Toy is missing.");
+    }
+
+    @Test
+    void shouldNotAvoidAnAgentAfterAReadinessTimeout() {
+        engine.start("'volume': 10");
+
+        engine.exit(engine.task("head-0"), 73);
+        engine.converge();
+
+        assertThat(engine.field("/state")).isEqualTo("READY");
+    }
+
+    @Test
+    void shouldFailOnceTooManyAgentsHadSetupErrors() {
+        engine.start("");
+        IntStream.range(0, 70).forEach(number -> host.addAgent("bad" + number, 1));
+
+        for (int round = 0; round < 70; round++) {
+            host.live("c.worker-1").forEach(task -> engine.exit(task, 70));
+            host.advance(Duration.ofMinutes(1));
+            host.settle(1);
+        }
+
+        assertThat(host.tasks()).hasSize(2 + 64);
+        assertThat(engine.field("/state")).isEqualTo("FAILED");
+        assertThat(engine.field("/message")).contains("toy needs Java 17", "64 agents");
+    }
+
+    private List<SimTask> workersOn(AgentId agent) {
+        return host.tasksOn(agent).stream()
+                .filter(task -> task.info().name().startsWith("c.worker"))
+                .toList();
     }
 
     private void failRepeatedly(int code) {

@@ -66,7 +66,7 @@ public final class Clusters {
                 id -> ClusterReader.read(cluster.template(), cluster.definition(), new Problems(Dialect.NATIVE)));
     }
 
-    /** Stores a cluster and clears its failures, so that failed components are tried again. */
+    /** Stores a cluster and clears its failures, so that failed components and avoided agents are tried again. */
     public void put(Cluster cluster) {
         boolean created = find(cluster.id()).isEmpty();
         clusters.put(cluster.id(), cluster);
@@ -74,7 +74,7 @@ public final class Clusters {
             roles.add(cluster.role());
         }
         specs.remove(cluster.id());
-        historiesOf(cluster).forEach((key, history) -> histories.put(key, history.withFailure(Optional.empty())));
+        historiesOf(cluster).forEach((key, history) -> histories.put(key, history.withoutFailures()));
         changed.add(cluster.id());
     }
 

@@ -84,8 +84,9 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
 
     private boolean canLaunch(Component component) {
         var spec = clusters.spec(cluster);
-        return clusters.history(cluster.id(), component.name())
-                        .failure()
+        var history = clusters.history(cluster.id(), component.name());
+        return !history.tooManySetupErrors()
+                && history.failure()
                         .filter(failure -> failure.delaysLaunch(turn.now()))
                         .isEmpty()
                 && component.uses().stream()
@@ -117,9 +118,11 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
                         .isPresent()) {
             clusters.volumes().destroy(key);
         }
+        var history = clusters.history(cluster.id(), component.name());
         var member = cluster.member(component, index)
-                .withPreferredPorts(
-                        clusters.history(cluster.id(), component.name()).ports());
+                .withPreferredPorts(history.ports())
+                .withExcludedAgents(history.setupErrors().stream()
+                        .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));
         return new Gang(
                 key,
                 0,

@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Records status updates. A component that has never been ready with its settings is not restarted indefinitely. */
+/**
+ * Records status updates. A component that has never been ready with its settings is not restarted indefinitely, and no
+ * component is restarted on an agent where it had a setup error.
+ */
 record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
     private static final int ATTEMPTS_MAX = 3;
     private static final BackoffPolicy BACKOFF = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
@@ -64,10 +67,12 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
                 message,
                 backoff,
                 !proven && (setupError.isPresent() || backoff.failures() >= ATTEMPTS_MAX));
-        if (history.failure().filter(Failure::permanent).isEmpty()) {
-            clusters.updateHistory(
-                    task.launch().cluster(), component.name(), stored -> stored.withFailure(Optional.of(failure)));
-        }
+        // A readiness timeout can be caused by another component, so it does not rule out the agent.
+        boolean avoidAgent = setupError.isPresent() && !Supervisor.readinessTimedOut(status);
+        clusters.updateHistory(
+                task.launch().cluster(),
+                component.name(),
+                stored -> (avoidAgent ? stored.withSetupError(failure) : stored).withFailure(failure));
     }
 
     /** Excludes a drain: the master has stored its kill, and repeating it would replace the grace period. */

@@ -33,7 +33,7 @@ final class ComponentReader extends SpecReader {
                 .forEach(variable -> json.invalidAt("env", "The variable '%s' is reserved.", variable));
         var settings = new TreeMap<String, JsonNode>();
         json.node().forEachEntry(settings::put);
-        settings.keySet().removeAll(Set.of("count", "max", "stopSeconds"));
+        settings.keySet().removeAll(Set.of("count", "max", "stopSeconds", "stopHint"));
         var component = new Component(
                 name,
                 task,
@@ -122,7 +122,8 @@ final class ComponentReader extends SpecReader {
                 json.textByName("files", ENTRIES_MAX),
                 config(json),
                 json.integer("readySeconds", 600, 1, SECONDS_MAX),
-                json.integer("stopSeconds", 24 * 3600, 1, SECONDS_MAX));
+                json.integer("stopSeconds", 24 * 3600, 1, SECONDS_MAX),
+                json.text("stopHint", "", 1024));
     }
 
     private static Program.Requirement requirement(Cursor json) {

@@ -11,6 +11,7 @@ import java.util.SortedMap;
  * @param hooks shell scripts by name
  * @param files the text of files by path
  * @param config the properties of configuration files by path
+ * @param stopHint what a slow stop hook waits for, or empty
  */
 public record Program(
         String version,
@@ -22,7 +23,8 @@ public record Program(
         SortedMap<String, String> files,
         SortedMap<String, SortedMap<String, String>> config,
         int readySeconds,
-        int stopSeconds) {
+        int stopSeconds,
+        String stopHint) {
 
     /** A shell command that must succeed before the engine starts, and the error message if it does not. */
     public record Requirement(String check, String message) {}

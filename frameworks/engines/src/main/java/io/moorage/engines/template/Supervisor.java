@@ -27,6 +27,7 @@ public final class Supervisor {
     private static final int DEMAND_FIRST = 10;
     private static final int DEMAND_LAST = 110;
     private static final int INSTALLING_FIRST = 150;
+    private static final int NOT_READY = 73;
     private static final int REQUIREMENT_FIRST = 80;
     private static final String SCRIPT = Templates.resource("supervisor.sh");
 
@@ -116,7 +117,7 @@ public final class Supervisor {
 
     /** Returns the error message for an exit that another attempt would only repeat. */
     public static Optional<String> setupError(String engine, Program program, TaskStatus status) {
-        int code = status.exit().orElse(null) instanceof ExitStatus.Exited exited ? exited.code() : 0;
+        int code = exitCode(status);
         if (code >= REQUIREMENT_FIRST
                 && code < REQUIREMENT_FIRST + program.requires().size()) {
             return Optional.of(program.requires().get(code - REQUIREMENT_FIRST).message());
@@ -129,11 +130,20 @@ public final class Supervisor {
                 Optional.of("Cannot install %s %s. Check 'version' and the task's stderr."
                         .formatted(engine, program.version()));
             case 72 -> Optional.of("%s is not installed in '%s'. Check 'home'.".formatted(engine, program.home()));
-            case 73 ->
+            case NOT_READY ->
                 Optional.of("It was not ready within %d s. Check the task's stderr, or raise 'readySeconds'."
                         .formatted(program.readySeconds()));
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether the task exited because it was not ready within {@code readySeconds}. */
+    public static boolean readinessTimedOut(TaskStatus status) {
+        return exitCode(status) == NOT_READY;
+    }
+
+    private static int exitCode(TaskStatus status) {
+        return status.exit().orElse(null) instanceof ExitStatus.Exited exited ? exited.code() : 0;
     }
 
     private static String javaVersions(Program program, String separator) {
