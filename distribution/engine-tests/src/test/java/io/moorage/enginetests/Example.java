@@ -38,7 +38,9 @@ record Example(ObjectNode json) {
         if (Files.exists(Shell.CACHE.resolve(id() + "-" + json.path("version").asText() + "/.installed"))) {
             return;
         }
+        // The test's garbage collector would conflict with the one that the build sets in MAVEN_OPTS.
         var inert = with("{'command': 'exec sleep 3600', 'ready': '', 'monitor': '', 'stop': ''}")
+                .with("{'env': {'JAVA_TOOL_OPTIONS': ''}}")
                 .write(shell.home());
         shell.run(
                 "moor up --detach --http=127.0.0.1:0 --runtime=process --resources='cpus:4;mem:8192' --data=$HOME/install");

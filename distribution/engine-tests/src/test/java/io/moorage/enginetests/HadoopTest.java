@@ -2,6 +2,7 @@ package io.moorage.enginetests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class HadoopTest {
 
     @Test
     void shouldCountWordsThroughFaults() throws Exception {
-        try (var bed = new Testbed("hadoop")) {
+        try (var bed = Testbed.onHostAddress("hadoop")) {
             // given a running job
             var hadoop = bed.run(Example.of("hadoop"));
             var job = hadoop.client("resourcemanager", PUT_WORDS + "; " + WORD_COUNT);
@@ -23,6 +24,14 @@ class HadoopTest {
             job.await(
                     "a map task",
                     () -> bed.get(apps).at("/apps/app/0/runningContainers").asInt() > 1);
+            // Hadoop has no option to bind the shuffle service or an application master.
+            var shuffle = Integer.parseInt(
+                    hadoop.environment(hadoop.tasks("nodemanager").getFirst()).get("PORT_SHUFFLE"));
+            assertThat(bed.listenersOffAgentAddress())
+                    .filteredOn(listener ->
+                            !listener.loopback() && !listener.command().contains("MRAppMaster"))
+                    .extracting(Listener::port)
+                    .containsExactly(shuffle);
 
             // when
             hadoop.crash(
@@ -47,7 +56,7 @@ class HadoopTest {
     @Test
     void shouldKeepFilesThroughAScaleDownARestartAndRemoval() throws Exception {
         try (var bed = new Testbed("hadoop")) {
-            // given unreplicated blocks on two DataNodes
+            // given unreplicated blocks on two DataNodes, and one file that needs both
             var example = Example.of("hadoop").with("{'components': {'nodemanager': {'count': 0}}}");
             var hadoop = bed.run(example);
             var address = hadoop.endpoint("hdfs");
@@ -56,11 +65,18 @@ class HadoopTest {
                             "seq 3000000 | bin/hadoop fs -Ddfs.replication=1 -Ddfs.blocksize=1m -put - /numbers")
                     .expect(0);
             var leaving = hadoop.sandbox(hadoop.tasks("datanode").getLast());
+            hadoop.client("namenode", "echo twice | bin/hadoop fs -put - /replicated")
+                    .expect(0);
             assertThat(bed.shell.run("find %s/data/ -name 'blk_*'".formatted(leaving)))
                     .isNotEmpty();
 
             // when
-            bed.shell.run("moor scale hadoop datanode=1");
+            var scaling = bed.shell.start("moor scale hadoop datanode=1");
+            scaling.await(
+                    "the cause of the delay",
+                    () -> Files.readString(scaling.log()).contains("dfs.replication"));
+            hadoop.client("namenode", "bin/hadoop fs -setrep 1 /").expect(0);
+            scaling.expect(0);
             hadoop.crash(hadoop.tasks("namenode").getFirst());
             assertThat(bed.shell.run("moor rm hadoop")).contains("--purge");
             assertThat(bed.foreignProcesses()).isEmpty();

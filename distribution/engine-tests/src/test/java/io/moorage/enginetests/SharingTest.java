@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SharingTest {
     @Test
     void shouldRunTwoEnginesWithinTheirQuotas() throws Exception {
-        try (var bed = new Testbed("ray", "flink")) {
+        try (var bed = Testbed.onHostAddress("ray", "flink")) {
             // given room for one worker each
             bed.shell.run("moor quota set ml --limit cpus=1; moor quota set streams --limit cpus=1");
             var ray = bed.run(Example.of("ray").with("{'role': 'ml'}"));
@@ -30,7 +30,43 @@ class SharingTest {
             assertThat(ray.tasks("worker")).hasSize(1);
             assertThat(flink.tasks("taskmanager")).hasSize(1);
             assertThat(bed.shell.run("moor explain flink")).contains("taskmanager", "limit");
+            // Ray has no option to bind these. A job's driver can still be listening.
+            assertThat(bed.listenersOffAgentAddress())
+                    .filteredOn(listener -> !listener.loopback())
+                    .anyMatch(listener -> listener.command().contains("gcs_server"))
+                    .allSatisfy(listener -> {
+                        assertThat(listener.command())
+                                .containsPattern("^\\S*/(gcs_server|raylet) |/dashboard\\.py |^ray::|^python -c");
+                        assertThat(listener.port()).as("an offered port").isBetween(31_000, 32_000);
+                    });
             bed.shell.run("moor rm ray; moor rm flink");
+            assertThat(bed.foreignProcesses()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldRunTwoClustersOfOneEngineOnOneHost() throws Exception {
+        try (var bed = Testbed.onHostAddress("flink")) {
+            // given
+            var first = bed.run(Example.of("flink"));
+            var second = bed.run(Example.of("flink").with("{'id': 'second'}"));
+
+            // when
+            var sums = List.of(first.submitSuggestedJob(), second.submitSuggestedJob());
+
+            // then each has run its own job
+            for (var sum : sums) {
+                assertThat(sum.expect(0)).contains("sum=5000050000");
+            }
+            for (var cluster : List.of(first, second)) {
+                var overview = bed.get(cluster.endpoint("dashboard") + "/overview");
+                assertThat(overview.path("taskmanagers").asInt()).isOne();
+                assertThat(overview.path("jobs-finished").asInt()).isOne();
+            }
+            assertThat(bed.listenersOffAgentAddress()).isEmpty();
+            bed.shell.run("moor rm flink");
+            assertThat(second.ready()).isTrue();
+            bed.shell.run("moor rm second");
             assertThat(bed.foreignProcesses()).isEmpty();
         }
     }

@@ -15,26 +15,48 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A master and an agent in a network namespace that has only loopback. One testbed runs at a time. */
+/** A master and an agent in a network namespace that has no route out. One testbed runs at a time. */
 final class Testbed implements AutoCloseable {
     static final String API = "http://127.0.0.1:5050";
     static final String CLUSTERS = API + "/moorage/v1/workloads/engine";
 
+    /** An address for the agent that is not loopback, from the range for documentation (RFC 5737). */
+    static final String HOST_IP = "192.0.2.1";
+
+    private static final String OWN_PROCESS = ".*(/launcher/target/|keeper).*";
+
     final Shell shell;
+    final String agentIp;
     private final Shell outside = Shell.create();
     private final FileChannel lock;
     private final Shell.Job holder;
     private final String namespace;
     private Shell.Job master;
 
+    /** Starts a testbed whose agent is on 127.0.0.1, as with {@code moor up}. */
     Testbed(String... engines) throws Exception {
+        this("127.0.0.1", List.of(engines));
+    }
+
+    /** Starts a testbed whose agent is on {@link #HOST_IP}, as in a real cluster. */
+    static Testbed onHostAddress(String... engines) throws Exception {
+        return new Testbed(HOST_IP, List.of(engines));
+    }
+
+    private Testbed(String agentIp, List<String> engines) throws Exception {
+        this.agentIp = agentIp;
         lock = FileChannel.open(
                 Files.createDirectories(Shell.CACHE).resolve("tests.lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         lock.lock();
-        for (var engine : engines) {
-            Example.of(engine).install(outside);
+        try {
+            for (var engine : engines) {
+                Example.of(engine).install(outside);
+            }
+        } catch (Exception | AssertionError notInstalled) {
+            lock.close();
+            throw notInstalled;
         }
         holder = outside.start("exec unshare --net sh -ec 'ip link set lo up; touch $HOME/isolated; exec cat'");
         holder.await("the namespace", () -> Files.exists(file("isolated")));
@@ -43,11 +65,18 @@ final class Testbed implements AutoCloseable {
         shell = new Shell(
                 outside.home(),
                 List.of("nsenter", "--net", "--target=" + holder.process().pid(), "env", "MOOR_MASTER=127.0.0.1:5050"));
-        assertThat(shell.run("ip route")).isEmpty();
         try {
+            if (agentIp.equals(HOST_IP)) {
+                // Both ends stay in the namespace, and a /32 adds no route.
+                shell.run("ip link add host0 type veth peer name host1; ip address add %s/32 dev host0"
+                        .formatted(HOST_IP));
+                shell.run("ip link set host0 up; ip link set host1 up");
+            }
+            assertThat(shell.run("ip route")).isEmpty();
             master = startMaster();
             shell.start(
-                            "exec moor agent --master=127.0.0.1:5050 --data=$HOME/agent --ip=127.0.0.1 --runtime=process --resources='cpus:8;mem:16384;disk:16384;gpus:2'")
+                            "exec moor agent --master=127.0.0.1:5050 --data=$HOME/agent --ip=%s --runtime=process --resources='cpus:8;mem:16384;disk:16384;gpus:2'"
+                                    .formatted(agentIp))
                     .await(
                             "the agent",
                             () -> !get(API + "/slaves").path("slaves").isEmpty());
@@ -84,7 +113,8 @@ final class Testbed implements AutoCloseable {
 
     /** Starts a cluster with {@code moor run}, and waits until it is ready. */
     Deployment run(Example example) throws Exception {
-        assertThat(shell.run("moor run " + example.write(shell.home()))).contains("http://127.0.0.1:", "Submit a job");
+        assertThat(shell.run("moor run " + example.write(shell.home())))
+                .contains("http://" + agentIp + ":", "Submit a job");
         return new Deployment(this, example.id());
     }
 
@@ -102,6 +132,16 @@ final class Testbed implements AutoCloseable {
         return foreign().map(Testbed::commandLine).toList();
     }
 
+    /** Returns the engines' TCP listeners that are not bound to the agent's address. */
+    List<Listener> listenersOffAgentAddress() throws Exception {
+        return shell.run("ss -Hltnp")
+                .lines()
+                .flatMap(line -> Listener.parse(line).stream())
+                .filter(listener ->
+                        !listener.host().equals(agentIp) && !listener.command().matches(OWN_PROCESS))
+                .toList();
+    }
+
     void killForeignProcesses() throws Exception {
         await(
                 "killed processes to exit",
@@ -111,7 +151,7 @@ final class Testbed implements AutoCloseable {
     private Stream<ProcessHandle> foreign() {
         return processes("").stream()
                 .filter(process -> process.pid() != holder.process().pid()
-                        && !commandLine(process).matches(".*(/launcher/target/|keeper).*"));
+                        && !commandLine(process).matches(OWN_PROCESS));
     }
 
     private static String commandLine(ProcessHandle process) {
