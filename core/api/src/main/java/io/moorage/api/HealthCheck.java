@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
 
@@ -9,6 +10,8 @@ import java.time.Duration;
  * @param delay the time before the first attempt
  * @param gracePeriod the initial period in which failures are ignored until the first success
  * @param maxConsecutiveFailures the number of consecutive failures after which the agent kills the task; 0 means never
+ * @param ipv6 whether a probe of a host port connects to {@code ::1} instead of {@code 127.0.0.1}
+ * @param ignoreHttp1xx whether an attempt that receives only a status from 100 to 199 counts as neither success nor failure
  */
 public record HealthCheck(
         Probe probe,
@@ -16,7 +19,30 @@ public record HealthCheck(
         Duration interval,
         Duration timeout,
         Duration gracePeriod,
-        int maxConsecutiveFailures) {
+        int maxConsecutiveFailures,
+
+        @Compatible("An older agent probes over IPv4, as it always did for such a definition.")
+        Boolean ipv6,
+
+        @Compatible("An older agent counts the attempt as a failure, as it always did for such a definition.")
+        Boolean ignoreHttp1xx) {
+    public HealthCheck {
+        // Records of the first release lack these fields.
+        ipv6 = Boolean.TRUE.equals(ipv6);
+        ignoreHttp1xx = Boolean.TRUE.equals(ignoreHttp1xx);
+    }
+
+    /** Creates a check that uses IPv4 and counts every attempt. */
+    public HealthCheck(
+            Probe probe,
+            Duration delay,
+            Duration interval,
+            Duration timeout,
+            Duration gracePeriod,
+            int maxConsecutiveFailures) {
+        this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, false, false);
+    }
+
     /**
      * The test that a check performs. Ports are host ports, unless the container has its own address and no host port
      * is mapped to the container port.

@@ -67,7 +67,10 @@ final class HttpProbe {
     /** Else a task could have the agent knock at any door that the agent reaches. */
     private boolean isHere(URI target) {
         return Optional.ofNullable(target.getHost())
-                .filter(name -> name.equals(host) || name.equals("localhost") || name.equals("127.0.0.1"))
+                .filter(name -> name.equals(host)
+                        || name.equals("[" + host + "]")
+                        || name.equals("localhost")
+                        || name.equals("127.0.0.1"))
                 .isPresent();
     }
 
@@ -82,7 +85,9 @@ final class HttpProbe {
                 var head = ResponseHead.read(socket, deadline);
                 return new Response(
                         head,
-                        readsBody ? Optional.of(new ResponseBody(head, socket, deadline).read()) : Optional.empty());
+                        readsBody && head.isFinal()
+                                ? Optional.of(new ResponseBody(head, socket, deadline).read())
+                                : Optional.empty());
             }
         }
     }

@@ -21,6 +21,12 @@ public record ProbeResult(CheckStatus found, Optional<String> problem) {
         return new ProbeResult(new CheckStatus.Command(Optional.empty()), Optional.of(problem));
     }
 
+    /** Returns whether an HTTP probe received a status from 100 to 199 and no final response. */
+    boolean informational() {
+        return found instanceof CheckStatus.Http http
+                && http.statusCode().filter(status -> status / 100 == 1).isPresent();
+    }
+
     boolean works() {
         return problem.isEmpty();
     }

@@ -19,35 +19,49 @@ record ResponseHead(int status, List<String> lines, String rest) {
     private static final String END = "\r\n\r\n";
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] (\\d{3})( .*)?");
 
-    /** Informational responses before the final one are skipped. */
+    /** Returns the final response, or the last informational one if the connection closes or times out after it. */
     static ResponseHead read(Socket socket, Deadline deadline) throws IOException {
         var buffer = new byte[BYTES_MAX];
         int filled = 0;
+        Optional<ResponseHead> head = Optional.empty();
         while (filled < BYTES_MAX) {
-            deadline.bound(socket);
-            int read = socket.getInputStream().read(buffer, filled, BYTES_MAX - filled);
-            if (read < 0) {
-                throw new IOException("the connection closed before the response headers were complete");
+            try {
+                filled += readMore(socket, deadline, buffer, filled);
+            } catch (IOException e) {
+                return head.orElseThrow(() -> e);
             }
-            filled += read;
-            var head = finalHead(new String(buffer, 0, filled, StandardCharsets.ISO_8859_1));
-            if (head.isPresent()) {
+            head = latestHead(new String(buffer, 0, filled, StandardCharsets.ISO_8859_1));
+            if (head.isPresent() && head.get().isFinal()) {
                 return head.get();
             }
         }
         throw new IOException("the response headers exceed %d bytes".formatted(BYTES_MAX));
     }
 
-    private static Optional<ResponseHead> finalHead(String text) throws IOException {
+    private static int readMore(Socket socket, Deadline deadline, byte[] buffer, int filled) throws IOException {
+        deadline.bound(socket);
+        int read = socket.getInputStream().read(buffer, filled, buffer.length - filled);
+        if (read < 0) {
+            throw new IOException("the connection closed before the response headers were complete");
+        }
+        return read;
+    }
+
+    private static Optional<ResponseHead> latestHead(String text) throws IOException {
+        Optional<ResponseHead> head = Optional.empty();
         int begin = 0;
         for (int end = text.indexOf(END); end >= 0; end = text.indexOf(END, begin)) {
-            var head = parse(text.substring(begin, end), text.substring(end + END.length()));
-            if (head.status() >= 200) {
-                return Optional.of(head);
+            head = Optional.of(parse(text.substring(begin, end), text.substring(end + END.length())));
+            if (head.get().isFinal()) {
+                break;
             }
             begin = end + END.length();
         }
-        return Optional.empty();
+        return head;
+    }
+
+    boolean isFinal() {
+        return status >= 200;
     }
 
     static ResponseHead parse(String text, String rest) throws IOException {

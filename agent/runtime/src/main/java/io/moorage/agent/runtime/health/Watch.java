@@ -29,7 +29,8 @@ final class Watch {
         this.tally = tally;
         health = HealthResult.of(passing());
         readsBody = !schedule.reportBodyUntil().isEmpty();
-        host = ip.isEmpty() || mapped(container, schedule.probe()) ? "127.0.0.1" : ip;
+        var loopback = tally != null && tally.check().ipv6() ? "::1" : "127.0.0.1";
+        host = ip.isEmpty() || mapped(container, schedule.probe()) ? loopback : ip;
     }
 
     /** @param ip of the container's own; empty for its host's */
@@ -93,6 +94,9 @@ final class Watch {
             boolean news = !found.equals(Optional.of(result.found()));
             found = Optional.of(result.found());
             return news ? Optional.of(new HealthReport.Found(id(), result.found())) : Optional.empty();
+        }
+        if (before.check().ignoreHttp1xx() && result.informational()) {
+            return Optional.empty();
         }
         var step = before.observe(result.works(), Duration.ofNanos(System.nanoTime() - startedNanos));
         tally = step.next();

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.agent.runtime.HostUsers;
@@ -20,6 +21,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +41,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthCheckerTest {
     private static final Duration SOON = Duration.ofMillis(5);
@@ -117,6 +121,50 @@ class HealthCheckerTest {
         // then
         assertThat(first).isEqualTo(found(task, new CheckStatus.Command(Optional.of(3))));
         assertThat(next()).isEqualTo(found(task, new CheckStatus.Command(Optional.of(0))));
+    }
+
+    @Test
+    void shouldProbeTheIpv6LoopbackAddressOnRequest() throws Exception {
+        // given
+        var loopback = InetAddress.getByName("::1");
+        assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "This host has no IPv6 loopback address.");
+        try (var open = new ServerSocket(0, 50, loopback)) {
+            var probe = new HealthCheck.Tcp(open.getLocalPort());
+            var task = task(new HealthCheck(probe, Duration.ZERO, LATE, LATE, Duration.ZERO, 1, true, false));
+
+            // when
+            checker.watch(task, "");
+
+            // then
+            assertThat(next()).isEqualTo(new HealthReport.Healthy(task.containerId()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, status 500", "false, status 102"})
+    void shouldIgnoreInformationalResponsesOnRequest(boolean ignore, String firstFailure) throws Exception {
+        // given
+        try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(60_000);
+            var probe = new HealthCheck.Http("http", server.getLocalPort(), "/");
+            checker.watch(task(new HealthCheck(probe, Duration.ZERO, SOON, LATE, Duration.ZERO, 0, false, ignore)), "");
+
+            // when
+            respond(server, 102);
+            respond(server, 500);
+
+            // then
+            assertThat(next()).asString().contains(firstFailure);
+        }
+    }
+
+    private static void respond(ServerSocket server, int status) throws IOException {
+        try (var socket = server.accept()) {
+            socket.getOutputStream()
+                    .write("HTTP/1.1 %d X\r\n\r\n".formatted(status).getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            socket.getInputStream().readAllBytes();
+        }
     }
 
     @Test
@@ -372,6 +420,12 @@ class HealthCheckerTest {
                 Optional.of(check),
                 Optional.empty(),
                 new TreeMap<>()));
+    }
+
+    private ContainerConfig task(HealthCheck check) {
+        return container(TaskInfo.builder(new TaskId("t"), new AgentId("a"))
+                .healthChecks(List.of(check))
+                .build());
     }
 
     private ContainerConfig container(TaskInfo task) {
