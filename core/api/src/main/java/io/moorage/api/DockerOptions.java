@@ -1,8 +1,10 @@
 package io.moorage.api;
 
 import io.moorage.api.ContainerInfo.Parameter;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +23,9 @@ public final class DockerOptions {
 
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9_.-]{0,127}";
     private static final String SIZE = "(?i)\\d{1,18}(\\.\\d{1,9})?([kmgt]i?)?b?";
+    private static final String SIZE_UNITS = "bkmgt";
+    private static final String NOT_ZERO = "(?=.*[1-9])";
+    private static final String PORT = "([1-9]\\d{0,3}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d{2}|655[0-2]\\d|6553[0-5])";
     private static final String LOG_DRIVERS =
             "none|local|json-file|journald|syslog|gelf|fluentd|awslogs|gcplogs|splunk|loki";
 
@@ -35,7 +40,7 @@ public final class DockerOptions {
                     "a word"),
             new Syntax("network-alias pid runtime userns uts volume-driver volumes-from", "\\S+", "a word"),
             new Syntax("mount security-opt", ".+", "text"),
-            new Syntax("init oom-kill-disable privileged read-only", "true|false|", "true or false"),
+            new Syntax("init interactive oom-kill-disable privileged read-only", "true|false|", "true or false"),
             new Syntax("env log-opt sysctl", "[^=]+=.*", "NAME=VALUE"),
             new Syntax("label", "(?!moorage\\.)[^=].*", "NAME=VALUE without the agent's prefix 'moorage.'"),
             new Syntax(
@@ -43,6 +48,11 @@ public final class DockerOptions {
                     "-?\\d{1,9}",
                     "an integer"),
             new Syntax("memory-reservation shm-size", SIZE, "a size such as 64m"),
+            new Syntax("memory", NOT_ZERO + SIZE, "a size such as 64m, other than 0"),
+            new Syntax("cpu-shares", "[1-9]\\d{0,8}", "a positive integer"),
+            new Syntax("cpus", NOT_ZERO + "\\d{0,5}(\\.\\d{1,3})?", "a positive number with at most 3 decimals"),
+            new Syntax("expose", PORT + "(/(tcp|udp|sctp))?", "one PORT[/PROTOCOL]"),
+            new Syntax("publish-all", "false", "false, because host ports must be allocated; use port mappings"),
             new Syntax("memory-swap", "-1|" + SIZE, "a size such as 64m, or -1"),
             new Syntax("cpuset-cpus cpuset-mems", "[\\d,-]+", "a list such as 0-2,4"),
             new Syntax("cap-add cap-drop", "[A-Za-z_]+", "a capability such as NET_ADMIN"),
@@ -62,20 +72,10 @@ public final class DockerOptions {
         volume volume-driver volumes-from""".split("\\s", -1));
 
     private static final Map<String, String> REPLACEMENTS = Map.of(
-            "cpus",
-            "'cpus'",
-            "cpu-shares",
-            "'cpus'",
-            "memory",
-            "'mem'",
             "gpus",
             "'gpus'",
             "publish",
-            "port mappings",
-            "publish-all",
-            "port mappings",
-            "expose",
-            "port mappings",
+            "port mappings, which allocate the host port,",
             "env-file",
             "variables or secrets",
             "health-cmd",
@@ -130,6 +130,16 @@ public final class DockerOptions {
                 ? Optional.empty()
                 : Optional.of("Docker parameter '%s' has invalid value '%.60s'; expected %s"
                         .formatted(parameter.key(), parameter.value(), syntax.expected()));
+    }
+
+    /** Returns the number of bytes in a valid size, such as {@code 64m}. */
+    public static long bytes(String size) {
+        var parts = (size.toLowerCase(Locale.ROOT) + "b").split("(?=[a-z])", -1);
+        long unit = 1L << (10 * SIZE_UNITS.indexOf(parts[1]));
+        return new BigDecimal(parts[0])
+                .multiply(BigDecimal.valueOf(unit))
+                .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 
     private static Map<String, Syntax> byOption(Syntax... table) {

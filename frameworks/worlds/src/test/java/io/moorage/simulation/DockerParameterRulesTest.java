@@ -22,6 +22,10 @@ class DockerParameterRulesTest {
                         "is not supported",
                         "memory=1g",
                         "'mem' instead",
+                        "cpu-shares=99999",
+                        "raise 'cpus'",
+                        "publish=80:80",
+                        "allocate the host port",
                         "shm-size=much",
                         "expected a size",
                         "net=container:other",
@@ -36,8 +40,11 @@ class DockerParameterRulesTest {
                     assertThat(response.status()).as(pair).isEqualTo(api == WorkloadApi.CRON ? 400 : 422);
                     assertThat(response.body().toUtf8()).contains(message);
                 });
-        assertThat(api.submit(api.start(), 1, container(api, "net=shop")).status())
-                .isIn(201, 204);
+        for (var pair : List.of("net=shop", "memory=8m", "cpu-shares=2", "cpus=1.5", "expose=53/udp")) {
+            assertThat(api.submit(api.start(), 1, container(api, pair)).status())
+                    .as(pair)
+                    .isIn(201, 204);
+        }
     }
 
     @Test

@@ -35,16 +35,19 @@ public record Limits(OptionalLong cpuShares, OptionalLong memBytes, OptionalLong
 
     /** Derives limits from a task's resources and {@link TaskLimits}. Anything that neither specifies is unlimited. */
     public static Limits of(TaskInfo task) {
-        var own = of(task.resources());
+        return of(task.resources(), task.limits());
+    }
+
+    /** Like {@link #of(TaskInfo)}, for a task that does not exist yet. */
+    public static Limits of(Resources resources, TaskLimits limits) {
+        var own = of(resources);
         return new Limits(
                 own.cpuShares,
-                task.limits()
-                        .memBytes()
+                limits.memBytes()
                         .map(limit -> limit == TaskLimits.UNBOUNDED ? OptionalLong.empty() : OptionalLong.of(limit))
                         .orElse(own.memBytes),
                 own.pidsMax,
-                task.limits()
-                        .cpuThousandths()
+                limits.cpuThousandths()
                         .map(limit -> limit > CPU_THOUSANDTHS_MAX ? OptionalLong.empty() : OptionalLong.of(limit))
                         .orElse(own.cpuThousandths));
     }

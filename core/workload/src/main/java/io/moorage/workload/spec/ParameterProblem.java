@@ -3,6 +3,9 @@ package io.moorage.workload.spec;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.Experimental;
+import io.moorage.api.TaskLimits;
+import io.moorage.api.isolation.DockerLimits;
+import io.moorage.api.isolation.Limits;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,10 +19,17 @@ import java.util.Optional;
 public record ParameterProblem(int index, String message) {
     /** Returns the first problem of a submitted specification. */
     public static Optional<ParameterProblem> find(TaskSpec spec) {
+        return find(spec, TaskLimits.NONE);
+    }
+
+    /** Like {@link #find(TaskSpec)}, for tasks that may use more than their resources. */
+    public static Optional<ParameterProblem> find(TaskSpec spec, TaskLimits limits) {
         var parameters = spec.container().orElse(ContainerSpec.PROCESS).parameters();
         for (int i = 0; i < parameters.size(); i++) {
             var parameter = parameters.get(i);
             var problem = DockerOptions.problem(parameter)
+                    .or(() -> DockerLimits.excess(
+                            parameter, Limits.of(spec.sizes().toResources(), limits)))
                     .or(() -> conflict(parameter, parameters, spec)
                             .map(cause -> "Docker parameter '%s' %s".formatted(parameter.key(), cause)));
             if (problem.isPresent()) {

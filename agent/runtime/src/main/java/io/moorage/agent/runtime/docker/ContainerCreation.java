@@ -11,6 +11,7 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.DockerOptions;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation.Isolation;
 import io.moorage.api.tenancy.RoleUser;
@@ -54,7 +55,6 @@ final class ContainerCreation {
                 .withRestartPolicy(RestartPolicy.noRestart())
                 .withPrivileged(info.privileged())
                 .withMounts(ContainerMounts.of(container, info.volumes(), isolation));
-        limit(host, isolation.limits());
         command(container.task().command(), create);
         container.task().terminal().ifPresent(size -> create.withTty(true).withStdinOpen(true));
         GroupNetworks.holder(config, container)
@@ -62,6 +62,12 @@ final class ContainerCreation {
                         holder -> host.withNetworkMode(GroupNetworks.JOIN + holder),
                         () -> connect(container, host, create));
         var parameters = new DockerParameters(IsolatorOptions.apply(isolation, info.parameters(), host));
+        for (var parameter : info.parameters()) {
+            DockerLimits.excess(parameter, Limits.of(container.task())).ifPresent(problem -> {
+                throw new IllegalArgumentException(problem);
+            });
+        }
+        limit(host, lowered(isolation.limits(), container));
         parameters.apply(create, host);
         host.withLogConfig(logging(parameters));
         if (RoleUser.id(Objects.requireNonNullElse(create.getUser(), "")).isPresent()) {
@@ -98,6 +104,12 @@ final class ContainerCreation {
         options.putIfAbsent(prefix + "max-size", Long.toString(config.logBytesMax()));
         options.putIfAbsent(prefix + "max-file", Integer.toString(config.logFilesMax()));
         return new LogConfig(Objects.requireNonNull(LogConfig.LoggingType.fromValue(driver)), options);
+    }
+
+    /** Applies the container's Docker parameters to its limits. */
+    static Limits lowered(Limits limits, ContainerConfig container) {
+        return limits.tightened(
+                DockerLimits.of(container.task().container().orElseThrow().parameters()));
     }
 
     private static void limit(HostConfig host, Limits limits) {

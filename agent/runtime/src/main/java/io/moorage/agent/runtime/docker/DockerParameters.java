@@ -4,6 +4,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Device;
+import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Link;
 import com.github.dockerjava.api.model.Ulimit;
@@ -11,7 +12,6 @@ import com.github.dockerjava.api.model.Volume;
 import com.github.dockerjava.api.model.VolumesFrom;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.DockerOptions;
-import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 
 /** Translates {@link DockerOptions} for the engine's API. An invalid parameter causes {@link IllegalArgumentException}. */
 final class DockerParameters {
-    private static final String SIZE_UNITS = "bkmgt";
-
     private final Map<String, List<String>> byOption;
 
     DockerParameters(List<Parameter> parameters) {
@@ -55,7 +53,8 @@ final class DockerParameters {
         boolean enabled = !last.equals("false");
         switch (option) {
             case "env", "label", "log-driver", "log-opt", "name", "network" -> {}
-            case "restart", "rm" -> {} // Their only valid values describe what the agent always does.
+            case "cpu-shares", "cpus", "memory" -> {} // See ContainerCreation.lowered.
+            case "publish-all", "restart", "rm" -> {} // Their only valid values describe what the agent always does.
             case "add-host" -> host.withExtraHosts(values.toArray(String[]::new));
             case "blkio-weight" -> host.withBlkioWeight(Integer.valueOf(last));
             case "cap-add" -> host.withCapAdd(capabilities(values));
@@ -75,9 +74,16 @@ final class DockerParameters {
             case "dns-search" -> host.withDnsSearch(values);
             case "domainname" -> create.withDomainName(last);
             case "entrypoint" -> create.withEntrypoint(last);
+            case "expose" ->
+                create.withExposedPorts(Stream.concat(
+                                Stream.ofNullable(create.getExposedPorts()).flatMap(Arrays::stream),
+                                values.stream().map(ExposedPort::parse))
+                        .distinct()
+                        .toList());
             case "group-add" -> host.withGroupAdd(values);
             case "hostname" -> create.withHostName(last);
             case "init" -> host.withInit(enabled);
+            case "interactive" -> create.withStdinOpen(enabled || Boolean.TRUE.equals(create.isStdinOpen()));
             case "ip" -> create.withIpv4Address(last);
             case "ip6" -> create.withIpv6Address(last);
             case "ipc" -> host.withIpcMode(last);
@@ -86,8 +92,8 @@ final class DockerParameters {
                         .map(link -> Link.parse(link.contains(":") ? link : link + ":" + link))
                         .toList());
             case "mac-address" -> create.withMacAddress(last);
-            case "memory-reservation" -> host.withMemoryReservation(bytes(last));
-            case "memory-swap" -> host.withMemorySwap(bytes(last));
+            case "memory-reservation" -> host.withMemoryReservation(DockerOptions.bytes(last));
+            case "memory-swap" -> host.withMemorySwap(DockerOptions.bytes(last));
             case "memory-swappiness" -> host.withMemorySwappiness(Long.valueOf(last));
             case "mount" ->
                 host.withMounts(Stream.concat(
@@ -103,7 +109,7 @@ final class DockerParameters {
             case "read-only" -> host.withReadonlyRootfs(enabled);
             case "runtime" -> host.withRuntime(last);
             case "security-opt" -> host.withSecurityOpts(values);
-            case "shm-size" -> host.withShmSize(bytes(last));
+            case "shm-size" -> host.withShmSize(DockerOptions.bytes(last));
             case "stop-signal" -> create.withStopSignal(last);
             case "sysctl" -> host.withSysctls(split(values, "="));
             case "tmpfs" -> host.withTmpFs(split(values, ":"));
@@ -150,15 +156,6 @@ final class DockerParameters {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("unknown capability in " + names, e);
         }
-    }
-
-    private static long bytes(String size) {
-        var parts = (size.toLowerCase(Locale.ROOT) + "b").split("(?=[a-z])", -1);
-        long unit = 1L << (10 * SIZE_UNITS.indexOf(parts[1]));
-        return new BigDecimal(parts[0])
-                .multiply(BigDecimal.valueOf(unit))
-                .min(BigDecimal.valueOf(Long.MAX_VALUE))
-                .longValue();
     }
 
     private static Ulimit ulimit(String value) {

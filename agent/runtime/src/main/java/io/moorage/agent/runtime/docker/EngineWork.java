@@ -294,7 +294,8 @@ final class EngineWork implements AutoCloseable {
             try {
                 var limits = Limits.of(container.task());
                 isolators.grow(container.containerId(), limits);
-                if (!engine.post("/containers/%s/update".formatted(name), ContainerCreation.update(limits))) {
+                var update = ContainerCreation.update(ContainerCreation.lowered(limits, container));
+                if (!engine.post("/containers/%s/update".formatted(name), update)) {
                     LOG.warn("The Docker engine rejected new limits for container '{}'.", name);
                 }
             } catch (EngineUnavailableException e) {

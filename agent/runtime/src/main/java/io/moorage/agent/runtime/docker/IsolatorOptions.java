@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.DeviceRequest;
 import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.DockerOptions;
+import io.moorage.api.isolation.DockerLimits;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,9 @@ public final class IsolatorOptions {
             if (name.equals(GPUS)) {
                 continue;
             }
-            if (!DockerOptions.names().contains(name) || ONLY_FOR_TASKS.contains(name)) {
+            if (!DockerOptions.names().contains(name)
+                    || ONLY_FOR_TASKS.contains(name)
+                    || DockerLimits.OPTIONS.contains(name)) {
                 throw new IllegalArgumentException(
                         "unknown Docker option '%s'; see docs/agent-extensions.md".formatted(name));
             }

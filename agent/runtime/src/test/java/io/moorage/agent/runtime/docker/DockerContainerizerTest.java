@@ -403,10 +403,40 @@ class DockerContainerizerTest extends ContainerizerContract {
     }
 
     @Test
+    void shouldLowerLimitsAndExposePortsAsParametersSpecify() throws EngineUnavailableException {
+        // given
+        info = container(
+                Network.NONE,
+                DockerParametersTest.parse(
+                        "name=" + owner,
+                        "memory=32m",
+                        "cpu-shares=50",
+                        "cpus=1.5",
+                        "expose=53/udp",
+                        "interactive=true"));
+        var task = shell("sleep 600");
+
+        // when
+        containerizer.launch(task);
+        events.started(task.containerId());
+
+        // then
+        var created = engine.call(docker -> docker.inspectContainerCmd(owner).exec());
+        assertThat(created.getHostConfig())
+                .extracting("memory", "memorySwap", "cpuShares", "cpuQuota")
+                .containsExactly(32L << 20, 32L << 20, 50, 150_000L);
+        assertThat(created.getConfig().getExposedPorts())
+                .extracting(Object::toString)
+                .containsExactly("53/udp");
+        assertThat(created.getConfig().getStdinOpen()).isTrue();
+    }
+
+    @Test
     void shouldRefuseWhatMayNotBe() {
         // given
         var asked = Map.of(
                 "parameter 'publish'", container(Network.NONE, List.of(new Parameter("publish", "80"))),
+                "above the task's limit", container(Network.NONE, List.of(new Parameter("memory", "65m"))),
                 "'moorage.'", container(Network.NONE, List.of(new Parameter("label", "moorage.agent=other"))),
                 "host port 1", withPort(Network.BRIDGE, 1),
                 "require network BRIDGE", withPort(Network.HOST, 31_000),

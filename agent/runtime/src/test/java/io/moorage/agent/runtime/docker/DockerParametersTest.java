@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
@@ -16,14 +17,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DockerParametersTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper().disable(SerializationFeature.FAIL_ON_EMPTY_BEANS);
 
     @Test
     void shouldTranslateEveryOptionThatFrameworksAccept() {
-        var appliedElsewhere = Set.of("env", "label", "log-driver", "log-opt", "name", "network", "restart", "rm");
+        var appliedElsewhere =
+                Set.of("cpu-shares cpus env label log-driver log-opt memory name network publish-all restart rm"
+                        .split(" ", -1));
         var empty = request(create());
         for (var option : DockerOptions.names()) {
-            var value = Stream.of("src=v,dst=/d", "chown", "true", "1", "/a:/b", "nofile=1", "none", "no")
+            var value = Stream.of("src=v,dst=/d", "chown", "true", "1", "/a:/b", "nofile=1", "none", "no", "false")
                     .filter(sample ->
                             DockerOptions.problem(new Parameter(option, sample)).isEmpty())
                     .findFirst()
