@@ -336,6 +336,9 @@ public final class Master implements AutoCloseable {
         config.plugins().schedulers().forEach(plugins::register);
         plugins.reachedAt(
                 config.http().hostname(), () -> port == 0 ? config.http().port() : port);
+        plugins.describeMaster(
+                trust.isPresent() ? "https" : "http",
+                config.limits().engine().allocation().domain());
         plugins.load();
         allocator.ifPresent(AllocatorHost::start);
         loop.start();

@@ -9,6 +9,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FaultDomain;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.InverseOffer;
@@ -128,6 +129,13 @@ public final class SchedulerHost {
         return addAgent(name, cpus, 10_000, Map.of());
     }
 
+    /** Adds an agent in a fault domain. It is offered whatever its region. */
+    public AgentId addAgent(String name, double cpus, FaultDomain domain) {
+        var id = addAgent(name, cpus);
+        Objects.requireNonNull(agents.get(id)).domain = Optional.of(domain);
+        return id;
+    }
+
     /**
      * Sends any due inverse offers, then offers each agent's free resources in one of the unsuppressed roles. Offer
      * filters are ignored, so every call offers the resources again.
@@ -151,7 +159,7 @@ public final class SchedulerHost {
                         role,
                         free,
                         agent.attributes,
-                        Optional.empty(),
+                        agent.domain,
                         agent.unavailability,
                         List.of(),
                         List.of(),

@@ -1,6 +1,7 @@
 package io.moorage.testkit;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
@@ -14,6 +15,7 @@ final class SimAgent {
     final String host;
     Resources total;
     final SortedMap<String, Value> attributes;
+    Optional<FaultDomain> domain = Optional.empty();
     boolean up = true;
     boolean drained;
     boolean gone;

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.Epoch;
+import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Incarnation;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -414,6 +416,17 @@ public final class PluginHost implements AutoCloseable {
     /** Before {@link #load}. */
     public void reachedAt(String hostname, IntSupplier port) {
         address = () -> Map.of("hostname", hostname, "leader", "%s:%d".formatted(hostname, port.getAsInt()));
+    }
+
+    /** Adds the master's URL and region to the configuration of plugins. Call it between {@link #reachedAt} and {@link #load}. */
+    public void describeMaster(String scheme, Optional<FaultDomain> domain) {
+        var reached = address;
+        address = () -> {
+            var config = new HashMap<>(reached.get());
+            config.put("leader_url", scheme + "://" + config.get("leader"));
+            domain.ifPresent(own -> config.put("master_region", own.region()));
+            return config;
+        };
     }
 
     /** Sets the source of the capabilities that every master has. Call it before {@link #load}. */

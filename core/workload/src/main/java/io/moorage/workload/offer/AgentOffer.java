@@ -3,6 +3,7 @@ package io.moorage.workload.offer;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
+import io.moorage.api.FaultDomain;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
@@ -31,6 +32,12 @@ import java.util.TreeMap;
 public final class AgentOffer {
     /** The pseudo-attribute for which {@link #attribute} returns the agent's hostname. */
     public static final String HOSTNAME = "hostname";
+
+    /** The pseudo-attribute for the region of the agent's fault domain. */
+    public static final String REGION = "@region";
+
+    /** The pseudo-attribute for the zone of the agent's fault domain. */
+    public static final String ZONE = "@zone";
 
     /** The maximum number of attributes that {@link #attributes} returns, taken in name order. */
     public static final int ATTRIBUTES_MAX = 64;
@@ -198,14 +205,22 @@ public final class AgentOffer {
         return !first.missingRuntimes().contains(name);
     }
 
-    /** Returns an attribute as text, or the agent's hostname for {@link #HOSTNAME}. */
-    public Optional<String> attribute(String name) {
-        return name.equals(HOSTNAME)
-                ? Optional.of(host())
-                : Optional.ofNullable(first.attributes().get(name)).map(AgentOffer::text);
+    public Optional<FaultDomain> domain() {
+        return first.domain();
     }
 
-    /** Returns up to {@link #ATTRIBUTES_MAX} attributes as text, excluding the hostname. */
+    /** Returns an attribute as text, or the value of {@link #HOSTNAME}, {@link #REGION} or {@link #ZONE}. */
+    public Optional<String> attribute(String name) {
+        Optional<String> pseudo = switch (name) {
+            case HOSTNAME -> Optional.of(host());
+            case REGION -> domain().map(FaultDomain::region).map(AgentOffer::text);
+            case ZONE -> domain().map(FaultDomain::zone).map(AgentOffer::text);
+            default -> Optional.empty();
+        };
+        return pseudo.or(() -> Optional.ofNullable(first.attributes().get(name)).map(AgentOffer::text));
+    }
+
+    /** Returns up to {@link #ATTRIBUTES_MAX} attributes as text, plus any region and zone, but not the hostname. */
     public SortedMap<String, String> attributes() {
         var texts = new TreeMap<String, String>();
         for (var entry : first.attributes().entrySet()) {
@@ -214,6 +229,10 @@ public final class AgentOffer {
             }
             texts.put(entry.getKey(), text(entry.getValue()));
         }
+        domain().ifPresent(domain -> {
+            texts.put(REGION, text(domain.region()));
+            texts.put(ZONE, text(domain.zone()));
+        });
         return Collections.unmodifiableSortedMap(texts);
     }
 
@@ -223,7 +242,10 @@ public final class AgentOffer {
     }
 
     private static String text(Value value) {
-        var text = value.toString();
+        return text(value.toString());
+    }
+
+    private static String text(String text) {
         return text.length() <= ATTRIBUTE_LENGTH_MAX ? text : text.substring(0, ATTRIBUTE_LENGTH_MAX);
     }
 }

@@ -6,7 +6,7 @@ import io.moorage.workload.offer.BoundedPattern;
 import java.util.Optional;
 
 /**
- * A placement constraint on an agent's hostname or attribute.
+ * A placement constraint on an agent's hostname, region, zone or attribute.
  *
  * @param strict false for Marathon's rules, under which IS compares numbers by value and an agent without the attribute
  *     meets UNLIKE
