@@ -28,6 +28,7 @@ import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -44,6 +45,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     private final Autoscaler autoscaler;
     private final PodKind pods;
     private final EventBus events;
+    private final Optional<String> leaderUrl;
     private final Optional<DefaultNetwork> defaultNetwork;
 
     ServiceScheduler(Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork) {
@@ -52,7 +54,11 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
         stored.remove(EventBus.STATE_KEY);
         var proxies = take(stored, Discovery.KEY);
         var decisions = take(stored, Autoscaler.KEY);
-        engine = new ServiceEngine(StateLoader.load(stored), framework);
+        engine = new ServiceEngine(
+                StateLoader.load(stored),
+                framework,
+                Optional.ofNullable(start.config().get("master_region")));
+        leaderUrl = Optional.ofNullable(start.config().get("leader_url"));
         discovery = new Discovery(engine, proxies);
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
@@ -94,6 +100,16 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
 
     @Override
     protected Response answer(Turn turn, Request request) {
+        var response = route(turn, request);
+        if (leaderUrl.isEmpty() || KindRoutes.kindOf(request).isPresent()) {
+            return response;
+        }
+        var headers = new HashMap<>(response.headers());
+        headers.put("X-Marathon-Leader", leaderUrl.get());
+        return new Response(response.status(), headers, response.body());
+    }
+
+    private Response route(Turn turn, Request request) {
         var path = request.path() + "/";
         if (path.startsWith("/v2/discovery/")) {
             return discovery.handle(turn, Call.of(request).from(2));

@@ -41,7 +41,10 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
 
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("marathon", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
+        return TurnScheduler.describe(
+                        "marathon",
+                        Api.PATH_PREFIXES,
+                        Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("service", PodKind.NAME)
                 .withTenancy();
     }

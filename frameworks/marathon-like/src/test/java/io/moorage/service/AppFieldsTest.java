@@ -19,6 +19,7 @@ import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,42 @@ class AppFieldsTest {
                 .containsExactly(new HealthCheck.Http("http", 31001, "/up"), new HealthCheck.Tcp(31002));
         host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
         assertThat(host.get("/v2/apps/*/tasks").findValuesAsText("alive")).containsExactly("true", "true");
+    }
+
+    @Test
+    void shouldPassTheOptionsOfHealthChecksToTheAgent() {
+        var task = launch("""
+                'container':{'type':'DOCKER','docker':{'image':'i'}},
+                'healthChecks':[{'protocol':'MESOS_HTTP','ipProtocol':'IPv6'},{'ignoreHttp1xx':true}]""");
+
+        assertThat(task.healthChecks()).extracting(HealthCheck::ipv6).containsExactly(true, false);
+        assertThat(task.healthChecks()).extracting(HealthCheck::ignoreHttp1xx).containsExactly(false, true);
+    }
+
+    @Test
+    void shouldRejectAnIpProtocolThatTheAgentCannotUse() {
+        var app = "{'id':'a','cmd':'x','container':%s,'healthChecks':[{'protocol':'%s','ipProtocol':'%s'}]}";
+        var docker = "{'type':'DOCKER','docker':{'image':'i'}}";
+        var bridged = "{'type':'DOCKER','docker':{'image':'i','network':'BRIDGE','portMappings':[{}]}}";
+        Map.of(
+                        app.formatted(docker, "MESOS_TCP", "IPv5"), "IPv4 or IPv6",
+                        app.formatted(docker, "TCP", "IPv6"), "MESOS_TCP",
+                        app.formatted("{'type':'MESOS'}", "MESOS_TCP", "IPv6"), "type DOCKER",
+                        app.formatted(bridged, "MESOS_TCP", "IPv6"), "host's network")
+                .forEach((definition, reason) -> {
+                    var response = host.request("POST", "/v2/apps", definition);
+                    assertThat(response.status()).isEqualTo(422);
+                    assertThat(response.body().toUtf8()).contains("/healthChecks(0)", reason);
+                });
+    }
+
+    @Test
+    void shouldAcceptAMemoryParameterUpToTheResourceLimit() {
+        var task = launch(
+                "'resourceLimits':{'mem':256},'container':{'docker':{'image':'i','parameters':[{'key':'memory','value':'256m'}]}}");
+
+        assertThat(task.container().orElseThrow().parameters())
+                .containsExactly(new ContainerInfo.Parameter("memory", "256m"));
     }
 
     @Test

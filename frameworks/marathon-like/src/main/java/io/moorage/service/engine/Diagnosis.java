@@ -66,7 +66,14 @@ final class Diagnosis {
 
     private static boolean mayFail(Instance instance, int check) {
         var results = instance.details().healthResults();
-        return check >= results.size() || !results.get(check).alive();
+        if (check >= results.size()) {
+            return true;
+        }
+        // A check that has no result yet is not the cause while another one fails.
+        boolean failures = results.stream().anyMatch(result -> result.consecutiveFailures() > 0);
+        return failures
+                ? results.get(check).consecutiveFailures() > 0
+                : !results.get(check).alive();
     }
 
     private static String describe(HealthCheckDefinition check) {

@@ -57,6 +57,14 @@ public record Instance(
                     : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         }
 
+        public Optional<String> region() {
+            return Optional.ofNullable(attributes.get(AgentOffer.REGION));
+        }
+
+        public Optional<String> zone() {
+            return Optional.ofNullable(attributes.get(AgentOffer.ZONE));
+        }
+
         /** Returns the attributes together with the hostname. */
         Map<String, String> location() {
             var location = new HashMap<>(attributes);

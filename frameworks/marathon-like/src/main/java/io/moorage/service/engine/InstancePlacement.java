@@ -14,6 +14,7 @@ import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskCandidate;
+import io.moorage.workload.spec.TaskSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,17 +36,21 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private final ServiceState state;
     private final Turn turn;
 
+    private final RegionDecider region;
     private final ResidentPlacement residents;
     private final OfferRound<AppId, AppId, Candidate> round;
     private final Map<AppId, Candidate> candidates = new HashMap<>();
     private int launched;
 
-    InstancePlacement(ServiceState state, OfferLedgers<AppId> ledgers, Turn turn, List<Offer> given) {
-
+    InstancePlacement(
+            ServiceState state, OfferLedgers<AppId> ledgers, RegionDecider region, Turn turn, List<Offer> given) {
+        this.region = region;
         this.state = state;
         this.turn = turn;
         residents = new ResidentPlacement(state, turn);
-        round = new OfferRound<>(residents.matcher(DECIDERS), ledgers, this, turn, given);
+        var deciders = Stream.<Decider<Candidate>>concat(Stream.of(region), DECIDERS.stream())
+                .toList();
+        round = new OfferRound<>(residents.matcher(deciders), ledgers, this, turn, given);
     }
 
     void run(List<Launchable<AppId>> wanted) {
@@ -76,11 +81,20 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         var task = new TaskCandidate(
                 definition.spec(),
                 definition.instances(),
-                round.offers(),
+                comparedOffers(definition.spec()),
                 definition.resident()
                         ? residents.of(definition).locations()
                         : places(app, true).map(Instance.Place::location));
         return new Candidate(definition, task, places(app, false).toList());
+    }
+
+    /** Excludes agents of remote regions, each of which would form an empty group that blocks GROUP_BY. */
+    private List<AgentOffer> comparedOffers(TaskSpec spec) {
+        return spec.dependsOnPeers()
+                ? round.offers().stream()
+                        .filter(offer -> region.allows(spec, offer))
+                        .toList()
+                : List.of();
     }
 
     private Stream<Instance.Place> places(App app, boolean current) {

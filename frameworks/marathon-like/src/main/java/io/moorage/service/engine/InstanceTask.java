@@ -67,7 +67,7 @@ final class InstanceTask {
                 .check(definition
                         .options()
                         .check()
-                        .map(check -> healthCheck(check, ports, task))
+                        .map(check -> healthCheck(check, definition, ports, task))
                         .map(check -> new CheckInfo(check.probe(), check.delay(), check.interval(), check.timeout()))
                         .or(() -> definition
                                 .lifecycle()
@@ -75,7 +75,7 @@ final class InstanceTask {
                                 .readiness()
                                 .map(check -> check.toCheck(definition.networking(), ports))))
                 .healthChecks(definition.healthChecks().stream()
-                        .map(check -> healthCheck(check, ports, task))
+                        .map(check -> healthCheck(check, definition, ports, task))
                         .toList())
                 .killGracePeriod(definition.lifecycle().killGracePeriodSeconds().map(Duration::ofSeconds))
                 .labels(definition.labels());
@@ -119,7 +119,8 @@ final class InstanceTask {
                 Collections.emptySortedMap()));
     }
 
-    private static HealthCheck healthCheck(HealthCheckDefinition check, List<Integer> hostPorts, TaskBuilder task) {
+    private static HealthCheck healthCheck(
+            HealthCheckDefinition check, AppDefinition app, List<Integer> hostPorts, TaskBuilder task) {
         boolean scheduler = check.protocol().countedByScheduler();
         int delay =
                 scheduler ? Math.min(check.intervalSeconds(), SCHEDULER_CHECK_DELAY_SECONDS_MAX) : check.delaySeconds();
@@ -129,7 +130,9 @@ final class InstanceTask {
                 Duration.ofSeconds(check.intervalSeconds()),
                 Duration.ofSeconds(check.timeoutSeconds()),
                 Duration.ofSeconds(check.gracePeriodSeconds()),
-                failuresMax(check, scheduler));
+                failuresMax(check, scheduler),
+                check.ipv6() && IpProtocolRules.problem(check, app).isEmpty(),
+                check.ignoreHttp1xx() && scheduler);
     }
 
     /** Marathon's own checks killed after one failure more than was said, and never at 0; those of the agent at the first at 0. */

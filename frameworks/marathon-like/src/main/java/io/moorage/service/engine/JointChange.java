@@ -144,6 +144,7 @@ final class JointChange {
         ResidentRules.check(given, current).ifPresent(this::refuse);
         DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
         var before = current.map(App::definition);
+        SingleInstanceRules.check(given, before).ifPresent(this::refuse);
         addresses.check(given, before).ifPresent(this::refuse);
         if (refusal.isPresent()) {
             return this;
@@ -203,8 +204,9 @@ final class JointChange {
                 .filter(view::foreign)
                 .forEach(id -> refuse(Refusal.of(
                         Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
-        ParameterProblem.find(given.spec())
+        ParameterProblem.find(given.spec(), given.options().process().limits())
                 .ifPresent(problem -> refuse(Refusal.invalidObject(problem.path(), problem.message())));
+        IpProtocolRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
         admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
         var admitted = given.withSpec(admission.spec());

@@ -33,12 +33,18 @@ public final class ServiceEngine {
 
     /** @param framework as it subscribes */
     public ServiceEngine(ServiceState state, FrameworkInfo framework) {
+        this(state, framework, Optional.empty());
+    }
+
+    /** Creates the engine of a master that may have a fault domain. */
+    public ServiceEngine(ServiceState state, FrameworkInfo framework, Optional<String> localRegion) {
         this.state = state;
         var facts = new InstanceFacts(state);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
         shutdowns = new Shutdowns(state, reconciliation);
         runner = new DeploymentRunner(state);
-        planner = new ServicePlanner(state, reconciliation, framework, shutdowns, runner);
+        planner =
+                new ServicePlanner(state, reconciliation, framework, shutdowns, runner, new RegionDecider(localRegion));
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, planner);
         commands = new Commands(state, shutdowns);

@@ -42,6 +42,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final WakeTimer timer = new WakeTimer();
     private final Alarms<AppId> reviews = new Alarms<>();
     private final Evacuations agents;
+    private final RegionDecider region;
     private final Shutdowns shutdowns;
     private final DeploymentRunner deployments;
     private final VersionHistory history;
@@ -58,7 +59,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
             Reconciliation<Instance> reconciliation,
             FrameworkInfo framework,
             Shutdowns shutdowns,
-            DeploymentRunner deployments) {
+            DeploymentRunner deployments,
+            RegionDecider region) {
+        this.region = region;
         this.shutdowns = shutdowns;
         this.deployments = deployments;
         agents = new Evacuations(state);
@@ -103,7 +106,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
-        new InstancePlacement(state, ledgers, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
+        new InstancePlacement(state, ledgers, region, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
     }
 
     /** How many instances each waiting app may launch. */

@@ -74,7 +74,7 @@ public final class Api {
             case "deployments" -> deployments.handle(turn, call, rest);
             case "dry-run" -> rest.isEmpty() ? dryRun.handle(turn, call) : unknown(call);
             case "info" -> rest.isEmpty() && call.method().equals("GET") ? info.info() : unknown(call);
-            case "leader" -> rest.isEmpty() && call.method().equals("GET") ? info.leader() : unknown(call);
+            case "leader" -> rest.isEmpty() ? info.leader(call) : unknown(call);
             default -> unknown(call);
         };
     }

@@ -33,8 +33,16 @@ final class InfoRoutes {
         return new Response(200, Map.of("Content-Type", type), Blob.utf8(PONG));
     }
 
-    Response leader() {
-        return Answer.json(200, JsonText.object().put("leader", leaderAddress()));
+    Response leader(Call call) {
+        return switch (call.method()) {
+            case "GET" -> Answer.json(200, JsonText.object().put("leader", leaderAddress()));
+            case "DELETE" ->
+                Answer.message(
+                        501,
+                        "Cannot make leader '%s' step down: the service framework does not control the master that hosts it. Restart that master to cause an election."
+                                .formatted(leaderAddress()));
+            default -> Api.method(call, "GET");
+        };
     }
 
     /** The framework id is what DNS and load balancers read; it is null until the master has given one. */

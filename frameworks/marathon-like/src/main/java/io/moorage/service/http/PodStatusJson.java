@@ -59,6 +59,8 @@ final class PodStatusJson {
                 .put(
                         "specReference",
                         "/v2/pods%s::versions/%s".formatted(pod.id(), Timestamps.print(instance.version())));
+        instance.place().region().ifPresent(region -> json.put("agentRegion", region));
+        instance.place().zone().ifPresent(zone -> json.put("agentZone", zone));
         json.putArray("networks")
                 .addObject()
                 .putArray("addresses")

@@ -35,6 +35,8 @@ public final class TaskJson {
         json.put("stagedAt", Timestamps.print(instance.stagedAt()));
         instance.startedAt().ifPresent(at -> json.put("startedAt", Timestamps.print(at)));
         json.put("version", Timestamps.print(instance.version()));
+        instance.place().region().ifPresent(region -> json.put("region", region));
+        instance.place().zone().ifPresent(zone -> json.put("zone", zone));
         var local = json.putArray("localVolumes");
         instance.details().bindingId().ifPresent(id -> app.ifPresent(owner -> localVolumes(local, id, owner)));
         if (instance.checked()) {

@@ -3,6 +3,8 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
+import io.moorage.service.discovery.EndpointLines;
+import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppId;
@@ -14,6 +16,7 @@ import io.moorage.workload.json.JsonText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,6 +45,9 @@ final class TaskRoutes {
     }
 
     private Response list(Turn turn, Call call) {
+        if (wantsText(call)) {
+            return text(call, engine.view(turn).apps(false));
+        }
         var states = new ArrayList<>(call.parameters("status"));
         states.addAll(call.parameters("status[]"));
         var wanted = Set.copyOf(states);
@@ -49,6 +55,17 @@ final class TaskRoutes {
                 .filter(i -> !i.isPod())
                 .filter(i -> wanted.isEmpty() || wanted.contains(status(i)))
                 .toList());
+    }
+
+    /** JSON wins if the client accepts both, as many HTTP libraries do by default. */
+    private static boolean wantsText(Call call) {
+        var accept = call.request().headers().getOrDefault("accept", "").toLowerCase(Locale.ROOT);
+        return accept.contains("text/plain") && !accept.contains("application/json");
+    }
+
+    private Response text(Call call, List<App> apps) {
+        var networks = call.parameter("containerNetworks").orElse("").split(",", -1);
+        return Answer.text(200, EndpointLines.write(engine.state(), apps, Set.copyOf(List.of(networks))));
     }
 
     private static String status(Instance instance) {
@@ -62,17 +79,25 @@ final class TaskRoutes {
     Response handleApp(Turn turn, Call call, List<String> path) {
         if (path.getLast().equals("*") && call.method().equals("GET")) {
             var prefix = ("/" + String.join("/", path)).replaceFirst("\\*$", "");
+            if (wantsText(call)) {
+                return text(
+                        call,
+                        engine.view(turn).apps(false).stream()
+                                .filter(app -> app.id().value().startsWith(prefix))
+                                .toList());
+            }
             return tasks(engine.view(turn).instances().stream()
                     .filter(i -> !i.isPod() && i.appId().value().startsWith(prefix))
                     .toList());
         }
         return AppRoutes.withId(path, id -> {
-            if (engine.view(turn).app(id, false).isEmpty()) {
+            var app = engine.view(turn).app(id, false);
+            if (app.isEmpty()) {
                 return MarathonAnswer.refused(Refusal.noApp(id));
             }
             var instances = engine.state().instances(id);
             return switch (call.method()) {
-                case "GET" -> tasks(instances);
+                case "GET" -> wantsText(call) ? text(call, List.of(app.get())) : tasks(instances);
                 case "DELETE" -> {
                     var host = call.parameter("host");
                     var chosen = instances.stream()

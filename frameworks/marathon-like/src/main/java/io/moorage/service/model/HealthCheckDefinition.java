@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param port a fixed one, which wins over {@code portIndex}
  * @param command only of {@link Protocol#COMMAND}, else empty
- * @param ipProtocol kept and shown, of no effect
+ * @param ipProtocol as submitted; a stored definition can have any text
  */
 public record HealthCheckDefinition(
         Protocol protocol,
@@ -22,6 +22,11 @@ public record HealthCheckDefinition(
         int delaySeconds,
         boolean ignoreHttp1xx,
         String ipProtocol) {
+    /** Returns whether the definition specifies IPv6. */
+    public boolean ipv6() {
+        return ipProtocol.equalsIgnoreCase("IPv6");
+    }
+
     /** Who asks what. All are run by the agent here; the difference that is left is how failures are counted. */
     public enum Protocol {
         HTTP,
