@@ -1,5 +1,5 @@
 /** The page of an app or pod. */
-import { ActionButton, Loaded, PageHeader, type Tab, Tabs, Time, useNow } from '../components';
+import { ActionButton, Card, Facts, Loaded, PageHeader, type Tab, Tabs, Time, useNow } from '../components';
 import { call } from '../data/http';
 import { useData } from '../data/use-data';
 import { KINDS } from '../editor/definitions';
@@ -34,6 +34,7 @@ export function ServicePage({ id }: { id: string }) {
           <>
             <Problems service={service} />
             {service.deployment && <DeploymentCard service={service} deployment={service.deployment} />}
+            <Addresses key={service.version} id={service.id} />
             <Tabs label="Service details" tabs={tabs(service)} />
           </>
         )}
@@ -52,6 +53,29 @@ function Summary({ service: { kind, current, outdated, instances, role, version 
     <>
       {KINDS[kind].title} · {count} · <a href={href(['roles', role])}>role {role}</a> · changed <Time iso={version} />
     </>
+  );
+}
+
+interface Discovery {
+  name: string;
+  ports: { servicePort: number; hosts: string[] }[];
+}
+
+function Addresses({ id }: { id: string }) {
+  // Addresses rarely change, and the response lists every instance.
+  const { data } = useData<Discovery>(servicePath('discovery/apps', id), { intervalMillis: 30_000 });
+  if (!data) return null;
+  const servicePorts = data.ports.map((port) => port.servicePort).filter((port) => port !== 0);
+  return (
+    <Card title="Addresses">
+      <Facts
+        items={[
+          ['DNS name', `${data.name.replaceAll('.', '-')}.marathon.mesos`],
+          ['Proxy ports', servicePorts.join(', ')],
+          ['Proxy host names', data.ports.flatMap((port) => port.hosts).join(', ')],
+        ]}
+      />
+    </Card>
   );
 }
 

@@ -78,6 +78,17 @@ class ServicePageTest extends DetailPageTest {
     }
 
     @Test
+    void shouldShowTheDnsNameAndProxyAddresses() throws IOException {
+        up.post(app(
+                "shop/front", "sleep 3600", ",'instances':0,'ports':[10080],'labels':{'HAPROXY_0_VHOST':'shop.test'}"));
+
+        visit("/services/%2Fshop%2Ffront");
+
+        assertThat(region("Addresses").locator("dd"))
+                .hasText(new String[] {"front-shop.marathon.mesos", "10080", "shop.test"});
+    }
+
+    @Test
     void shouldOperateAPod() throws IOException {
         var container = "{'name':'%1$s','exec':{'command':{'shell':'echo %1$s v1; sleep 3600'}},'resources':{%2$s}}";
         var pod = json("{'id':'/duo','containers':[%s,%s]}"
