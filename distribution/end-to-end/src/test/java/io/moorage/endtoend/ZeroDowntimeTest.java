@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -44,6 +46,7 @@ import org.xbill.DNS.Type;
 @EnabledOnOs(OS.LINUX)
 class ZeroDowntimeTest {
     private static final String APP = "/v2/apps/web";
+    private static final int CONTAINER_PORT = 8080;
     private static final String SERVER = """
         cd "$MESOS_SANDBOX" && /bin/busybox mkdir cgi-bin && echo $VERSION > index.html
         [ $VERSION = v3 ] || echo ok > health
@@ -51,7 +54,7 @@ class ZeroDowntimeTest {
         body=$(/bin/busybox head -c $CONTENT_LENGTH)
         printf "Content-Type: text/plain\\\\r\\\\n\\\\r\\\\n"; echo $body$VERSION' > cgi-bin/echo
         /bin/busybox chmod +x cgi-bin/echo
-        exec /bin/busybox httpd -f -p 127.0.0.1:$PORT0
+        exec /bin/busybox httpd -f -p %s
         """;
 
     private final Map<String, MoorProcess> masters = new LinkedHashMap<>();
@@ -64,9 +67,10 @@ class ZeroDowntimeTest {
         run("process", Json.object());
     }
 
-    @Test
     @Tag("docker")
-    void shouldFailNoRequestToContainers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"host", "container/bridge"})
+    void shouldFailNoRequestToContainers(String network) throws Exception {
         TestEngine.require();
         var context = Files.createDirectory(home.resolve("image"));
         Files.copy(Path.of("/bin/busybox"), context.resolve("busybox"), StandardCopyOption.COPY_ATTRIBUTES);
@@ -77,6 +81,7 @@ class ZeroDowntimeTest {
         docker.buildImageCmd(context.toFile()).withTags(Set.of(image)).start().awaitImageId();
         var app = Json.object();
         app.putObject("container").put("type", "DOCKER").putObject("docker").put("image", image);
+        app.putArray("networks").addObject().put("mode", network);
         try {
             run("auto", app);
         } finally {
@@ -165,12 +170,20 @@ class ZeroDowntimeTest {
     }
 
     private static JsonNode define(ObjectNode app, int servicePort) {
-        app.put("cmd", SERVER)
+        boolean bridged = app.at("/networks/0/mode").asText().equals("container/bridge");
+        app.put("cmd", SERVER.formatted(bridged ? CONTAINER_PORT : "127.0.0.1:$PORT0"))
                 .put("instances", 2)
                 .put("cpus", 0.5)
                 .put("mem", 64)
                 .put("taskKillGracePeriodSeconds", 1);
-        app.putArray("ports").add(servicePort);
+        if (bridged) {
+            app.withArray("/container/portMappings")
+                    .addObject()
+                    .put("containerPort", CONTAINER_PORT)
+                    .put("servicePort", servicePort);
+        } else {
+            app.putArray("ports").add(servicePort);
+        }
         app.putObject("labels").put("HAPROXY_0_VHOST", "web.test").put("HAPROXY_0_MODE", "tcp");
         app.putArray("healthChecks")
                 .addObject()
