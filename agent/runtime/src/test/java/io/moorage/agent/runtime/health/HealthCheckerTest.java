@@ -126,7 +126,7 @@ class HealthCheckerTest {
     @Test
     void shouldProbeTheIpv6LoopbackAddressOnRequest() throws Exception {
         // given
-        var loopback = InetAddress.getByName("::1");
+        var loopback = InetAddress.getAllByName("::1")[0];
         assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "This host has no IPv6 loopback address.");
         try (var open = new ServerSocket(0, 50, loopback)) {
             var probe = new HealthCheck.Tcp(open.getLocalPort());
