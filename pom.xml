@@ -91,6 +91,7 @@
     <archunit.version>1.5.0</archunit.version>
     <japicmp.version>0.23.1</japicmp.version>
     <playwright.version>1.62.0</playwright.version>
+    <json-schema-validator.version>2.0.1</json-schema-validator.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The interfaces and messages that the driver in frameworks/mesos-driver implements. -->
     <mesos.version>1.11.0</mesos.version>
@@ -245,7 +246,7 @@
         <artifactId>dnsjava</artifactId>
         <version>${dnsjava.version}</version>
       </dependency>
-      <!-- Parses YAML definitions for 'moor run'. The JDK has no YAML parser. -->
+      <!-- Parses YAML definitions for 'moor run', and the OpenAPI sources. The JDK has no YAML parser. -->
       <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
@@ -292,6 +293,18 @@
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
         <version>${playwright.version}</version>
+      </dependency>
+      <!-- Checks real responses against the OpenAPI document, in tests only. The JDK has no JSON Schema validator. -->
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Tests of several machines as containers of one Docker engine: networks, pause, kill; the JDK speaks to no engine. -->
       <dependency>

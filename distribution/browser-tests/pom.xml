@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-browser-tests</artifactId>
   <name>Moorage :: Browser tests</name>
-  <description>The user interface in a real browser against a real "moor up".</description>
+  <description>The user interface in a real browser, and the API schemas that its types come from, against a real "moor up".</description>
 
   <dependencies>
     <dependency>
@@ -22,6 +22,11 @@
     <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Not on the class path: the tests run their zips, and this only builds them first. -->

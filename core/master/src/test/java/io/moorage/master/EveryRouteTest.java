@@ -38,6 +38,7 @@ class EveryRouteTest {
             "/moorage/ui/x",
             "/moorage/v1/ready",
             "/moorage/v1/version",
+            "/moorage/v1/openapi.json",
             "/health",
             "/master/health",
             "/version",

@@ -124,6 +124,7 @@ public final class NativeRoutes {
         router.get(HostProtocol.PATH).handler(this::schedulerHost);
         router.get(ROOT + "/ready").handler(this::ready);
         router.get(ROOT + "/version").handler(this::version);
+        router.get(ROOT + "/openapi.json").handler(new OpenApiRoute(parts.version())::handle);
         new HostedPlugins(vertx, parts.loop(), parts.plugins(), parts.visible().authority())
                 .mount(router, ROOT + "/plugins");
         router.get(ROOT + "/workloads")

@@ -63,6 +63,7 @@ public record Door(String path, Kind kind, Optional<Action> needs) {
                             "/moorage/ui/:name",
                             "/moorage/v1/ready",
                             "/moorage/v1/version",
+                            "/moorage/v1/openapi.json",
                             "/health",
                             "/master/health",
                             "/version",

@@ -3,6 +3,7 @@ paths:
     get:
       operationId: getOpenApi
       summary: Get this document
+      security: []
       responses:
         '200':
           description: An OpenAPI 3.1 document.

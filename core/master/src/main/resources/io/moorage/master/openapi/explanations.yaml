@@ -32,6 +32,22 @@ paths:
         '200':
           description: The explanation.
           content: {application/json: {schema: {$ref: '#/components/schemas/OfferExplanation'}}}
+  /explain/work/{pluginId}/:
+    parameters:
+      - {name: pluginId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: listPolicyViolations
+      summary: List a plugin's stored workloads that violate the launch policy
+      responses:
+        '200':
+          description: The reasons by workload ID.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [violations]
+                properties:
+                  violations: {$ref: '#/components/schemas/Labels'}
   /explain/work/{pluginId}/{workloadId}:
     parameters:
       - {name: pluginId, in: path, required: true, schema: {type: string}}

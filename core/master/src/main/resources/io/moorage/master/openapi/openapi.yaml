@@ -1,5 +1,6 @@
-# The root of /moorage/v1/openapi.json. OpenApiDocument merges in AREA.yaml for each of x-areas, tags the operations
-# with their area, and gives them Error as the default response. The web UI's types are generated from the schemas.
+# The root of /moorage/v1/openapi.json. OpenApiDocument merges in TAG.yaml for each tag, gives its operations
+# that tag and Error as the default response, and sets the version.
+# The web UI's types are generated from the schemas.
 openapi: 3.1.0
 info:
   title: Moorage native API
@@ -9,24 +10,24 @@ info:
 servers:
   - url: /moorage/v1
 security: [{token: []}, {password: []}, {}]
-x-areas:
-  - cluster
-  - state
-  - agents
-  - monitoring
-  - reservations
-  - maintenance
-  - roles
-  - tasks
-  - explanations
-  - plugins
-  - security
-  - backup
-  - workloads
-  - batch
-  - lists
-  - usage
-  - internal
+tags:
+  - {name: cluster, description: Masters and their components}
+  - {name: state, description: The whole state and its changes}
+  - {name: agents, description: Agents and draining}
+  - {name: monitoring, description: Prometheus targets and agent metrics}
+  - {name: reservations, description: Reservations and persistent volumes}
+  - {name: maintenance, description: Maintenance windows}
+  - {name: roles, description: 'Quotas, weights and priorities'}
+  - {name: tasks, description: 'Sandbox files, exec and measured usage'}
+  - {name: explanations, description: Why work is waiting}
+  - {name: plugins, description: Plugins of the master and agents}
+  - {name: security, description: Access tokens and secrets}
+  - {name: backup, description: Backup and restore}
+  - {name: workloads, description: Workloads of every kind}
+  - {name: batch, description: Batch jobs and workflows}
+  - {name: lists, description: Paged lists for the web UI}
+  - {name: usage, description: Usage history and cost}
+  - {name: internal, description: Traffic between masters and agents}
 paths: {}
 components:
   securitySchemes:

@@ -1,0 +1,193 @@
+package io.moorage.browser;
+
+import static io.moorage.browser.OpenApiClient.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Checks the OpenAPI document against a real cluster with all bundled plugins. It needs no browser. */
+@Timeout(120)
+class OpenApiResponsesTest {
+    private static final String SMALL = "'cpus':0.01,'mem':16";
+    private static final String ENGINE = "{'id':'tiny','template':{" + SMALL + ",'hints':{'Greet':'echo hello'},"
+            + "'components':{'head':{'command':'exec sleep 600'},"
+            + "'giant':{'scalable':true,'cpus':999,'command':'true'}}}}";
+    private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|workloads/).*");
+
+    private static RunningUp up;
+    private static OpenApiClient api;
+
+    /** Values for the path parameters. */
+    private static Map<String, String> ids;
+
+    @BeforeAll
+    static void start() throws Exception {
+        up = new RunningUp(List.of("--prices", "cpus=0.5,currency=USD"), "engines");
+        api = new OpenApiClient(up);
+        submitWork();
+        var task = awaitTask("workload=tiny&status=running");
+        var agentId = task.get("agentId").asText();
+        configureCluster(agentId);
+        ids = Map.of(
+                "agentId", agentId,
+                "frameworkId", task.get("frameworkId").asText(),
+                "taskId", task.get("id").asText(),
+                "role", "shop",
+                "batchId", "ci",
+                "kind", "service",
+                "pluginId", "service",
+                "workloadId", "huge",
+                "name", "ray");
+        awaitTask("workload=/web&status=running");
+        up.await("the workflow has failed", () -> up.get(ROOT + "/batch/ci").has("endedAt"));
+    }
+
+    private static void submitWork() throws Exception {
+        api.call("PUT", "/secrets/password?role=shop", "{'value':'x'}");
+        api.call("POST", "/workloads/service", "{'id':'/web','role':'shop','cmd':'sleep 600',%s}".formatted(SMALL));
+        api.call("POST", "/workloads/service", "{'id':'/huge','role':'shop','cmd':'true','cpus':999}");
+        api.call("POST", "/workloads/cron", "{'name':'nightly','schedule':'0 0 1 1 *','command':'true'}");
+        api.call("POST", "/workloads/engine", ENGINE);
+        api.call("POST", "/batch", """
+                {'id':'ci',%s,'steps':[{'name':'build','command':'true','matrix':{'OS':['linux']}},
+                 {'name':'test','after':['build'],'command':'exit 3'}]}""".formatted(SMALL));
+    }
+
+    private static void configureCluster(String agentId) throws Exception {
+        api.call("PUT", "/quota/shop", "{'guarantees':{'cpus':0.1},'limits':{'cpus':4}}");
+        api.call("POST", "/tokens", "{'principal':'ann','ttlSeconds':600,'roles':['shop'],'readOnly':true}");
+        api.call("PUT", "/weights/shop", "{'weight':2}");
+        api.call("PUT", "/priorities/shop", "{'priority':5,'preemptible':false}");
+        api.call("POST", "/agents/" + agentId + "/reserve", """
+                {'resources':[{'name':'mem','type':'SCALAR','scalar':{'value':8},
+                 'reservations':[{'type':'DYNAMIC','role':'db'}]}]}""");
+        api.call("PUT", "/maintenance/schedule", """
+                {'windows':[{'machines':[{'hostname':'spare'}],'start':'2100-01-01T00:00:00Z','durationSeconds':60}]}""");
+    }
+
+    private static JsonNode awaitTask(String filter) {
+        var path = ROOT + "/lists/tasks?" + filter;
+        up.await("a task with " + filter, () -> !up.get(path).path("items").isEmpty());
+        return up.get(path).at("/items/0");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (api != null) {
+            api.close();
+        }
+        if (up != null) {
+            up.close();
+        }
+    }
+
+    @Test
+    void shouldMatchTheSchemaOfEveryPublicRead() throws Exception {
+        for (var path : api.document.get("paths").properties()) {
+            var read = path.getValue().path("get");
+            if (OpenApiClient.returnsJson(read) && !read.at("/tags/0").asText().equals("internal")) {
+                api.get(fill(path.getKey()));
+            }
+        }
+        for (var target : List.of(
+                "/workloads/service/web",
+                "/workloads/cron/nightly",
+                "/workloads/batch/ci",
+                "/batch/ci--test",
+                "/batch/ci--test/status",
+                "/workloads/engine/tiny",
+                "/explain/roles/shop?cpus=999",
+                "/secrets?role=shop")) {
+            api.get(target);
+        }
+
+        assertThat(api.violations).isEmpty();
+    }
+
+    @Test
+    void shouldMatchTheSchemasOfThePluginsChanges() throws Exception {
+        api.call("POST", "/batch?dryRun=true", "{'id':'once','command':'true','array':1}");
+        api.call("POST", "/batch", "{'id':'once','command':'sleep 600','array':1,%s}".formatted(SMALL));
+        var taskId = awaitTask("workload=once&status=running").get("id").asText();
+        api.call("DELETE", "/batch/once/tasks/" + taskId, "");
+        up.await("the job has failed", () -> up.get(ROOT + "/batch/once").has("endedAt"));
+        api.call("POST", "/batch/once/retry", "{'failed':true}");
+        api.call("DELETE", "/batch/once", "");
+        api.call("POST", "/workloads/engine", ENGINE.replace("tiny", "other"));
+        api.call("PATCH", "/workloads/engine/other", "{'count':0}");
+        api.call("POST", "/workloads/engine/other", "{'component':'giant','count':1}");
+        api.call("DELETE", "/workloads/engine/other?purge=true", "");
+
+        assertThat(api.violations).isEmpty();
+        for (var path : pluginPaths()) {
+            var item = (ObjectNode) api.document.get("paths").get(path).deepCopy();
+            assertThat(api.succeeded).containsAll(item.without("get").findValuesAsText("operationId"));
+        }
+    }
+
+    @Test
+    void shouldMatchTheErrorSchema() throws Exception {
+        assertThat(api.check("GET", "/agents/unknown", "").statusCode()).isEqualTo(404);
+        assertThat(api.check("GET", "/lists/tasks?sort=color", "").statusCode()).isEqualTo(400);
+        assertThat(api.check("POST", "/batch", "{\"cpus\":-1}").statusCode()).isEqualTo(422);
+        assertThat(api.check("POST", "/workloads/engine", "{}").statusCode()).isEqualTo(422);
+
+        assertThat(api.violations).isEmpty();
+    }
+
+    @Test
+    void shouldDocumentEveryPrefixAndMethodOfThePlugins() throws Exception {
+        var documented = pluginPaths().stream().map(path -> ROOT + path).toList();
+        assertThat(api.get("/plugins").get("plugins")).hasSize(4);
+        for (var plugin : api.get("/plugins").get("plugins")) {
+            plugin.get("paths")
+                    .valueStream()
+                    .map(prefix -> prefix.asText().replaceFirst("/workloads/.+", "/workloads/{kind}"))
+                    .filter(prefix -> prefix.startsWith(ROOT))
+                    .forEach(prefix -> assertThat(documented).as(prefix).anyMatch(path -> path.startsWith(prefix)));
+        }
+        for (var path : pluginPaths()) {
+            for (var method : List.of("GET", "PUT", "POST", "PATCH", "DELETE")) {
+                if (!api.document.get("paths").get(path).has(method.toLowerCase(Locale.ROOT))) {
+                    assertThat(api.send(method, fill(path), "").statusCode())
+                            .as("undocumented %s %s", method, path)
+                            .isIn(404, 405);
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldDetectMissingMistypedAndUndocumentedFields() throws Exception {
+        var schemas = new StrictSchemas(api.document);
+        var schema = api.operation("GET", "/state").at("/responses/200/content/application~1json/schema");
+        var state = api.get("/state");
+        var agent = (ObjectNode) state.at("/agents/0");
+        agent.put("port", "none").put("color", "red").remove("hostname");
+
+        assertThat(String.join("\n", schemas.violations(schema, state))).contains("/port", "color", "hostname");
+    }
+
+    private static List<String> pluginPaths() {
+        return api.document
+                .get("paths")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(PLUGIN_PATH.asMatchPredicate())
+                .toList();
+    }
+
+    private static String fill(String template) {
+        return PARAMETER.matcher(template).replaceAll(match -> ids.get(match.group(1)));
+    }
+}
