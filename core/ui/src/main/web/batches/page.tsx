@@ -84,7 +84,7 @@ function tabs(status: BatchStatus): Tab[] {
     ...(upstream.length + downstream.length > 0
       ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }]
       : []),
-    ...(job.workflow ? [] : [{ id: 'usage', title: 'Usage', render: () => <UsagePlots kind="batch" workload={id} /> }]),
+    { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="batch" workload={id} /> },
     { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} facts={facts} /> },
   ];
 }

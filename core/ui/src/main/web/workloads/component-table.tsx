@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { Ratio, Table } from '../components';
+import { ClientTable, Ratio } from '../components';
 import { call, withQuery } from '../data/http';
 import { useAction } from '../data/use-action';
 import type { WorkloadComponent } from '../schema';
@@ -25,14 +25,15 @@ function ScaleForm({ path, component: { name, desired } }: { path: string; compo
 
 export function ComponentTable({ components, path }: { components: WorkloadComponent[]; path: string }) {
   return (
-    <Table
+    <ClientTable
       title="Components"
+      prefix="components."
       rows={components}
       rowKey={(row) => row.name}
       columns={[
         { id: 'name', title: 'Component', value: (row) => row.name },
-        { id: 'ready', title: 'Ready', cell: (row) => <Ratio value={row.ready} total={row.desired} tone="good" /> },
-        { id: 'count', title: 'Count', cell: (row) => (row.scalable ? <ScaleForm path={path} component={row} /> : <span class="muted">Not scalable</span>) },
+        { id: 'ready', title: 'Ready', value: (row) => row.ready, cell: (row) => <Ratio value={row.ready} total={row.desired} tone="good" /> },
+        { id: 'count', title: 'Count', value: (row) => row.desired, cell: (row) => (row.scalable ? <ScaleForm path={path} component={row} /> : <span class="muted">Not scalable</span>) },
       ]}
     />
   );

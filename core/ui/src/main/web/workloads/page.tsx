@@ -1,15 +1,15 @@
 /** The page for a workload of any kind, built on the generic workload API. */
-import { ActionButton, Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, Notice, PageHeader, StatusBadge, type Tab, Tabs } from '../components';
-import { apiPath, call } from '../data/http';
+import { Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, Notice, PageHeader, StatusBadge, type Tab, Tabs } from '../components';
+import { apiPath } from '../data/http';
 import { useData } from '../data/use-data';
 import { EventTable } from '../events/list';
 import { Explain } from '../frameworks/explain';
 import type { WaitingWork, WorkloadDetail } from '../schema';
 import { RoleLink } from '../shell/links';
-import { navigate } from '../shell/router';
 import { UsagePlots } from '../usage/plots';
 import { useCatalog } from './catalog';
 import { ComponentTable } from './component-table';
+import { RemovalButtons } from './removal';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
 
 const ENDPOINTS_MAX = 200;
@@ -47,7 +47,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const overview = () => (
     <>
       <Access workload={workload} />
-      <ComponentTable components={workload.components} path={path} />
+      {workload.components.length > 0 && <ComponentTable components={workload.components} path={path} />}
       {plugin && <UsagePlots kind={plugin} workload={id} />}
     </>
   );
@@ -79,14 +79,7 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
         status={data && <StatusBadge status={data.state} />}
         description={data && [`Kind ${kind}, role `, <RoleLink role={data.role} />]}
       >
-        {data && (
-          <ActionButton
-            class="danger"
-            label="Remove"
-            question={{ title: `Remove ${id}?`, text: 'Its tasks will be killed.', action: 'Remove workload' }}
-            run={() => call('DELETE', path).then(() => navigate(['workloads']))}
-          />
-        )}
+        {data && <RemovalButtons workload={data} path={path} />}
       </PageHeader>
       {result.error?.status === 404 ? (
         <Notice tone="bad">{`There is no workload '${id}' of kind '${kind}'.`}</Notice>

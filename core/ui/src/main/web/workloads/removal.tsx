@@ -1,0 +1,32 @@
+import { ActionButton } from '../components';
+import { call, withQuery } from '../data/http';
+import type { WorkloadDetail } from '../schema';
+import { navigate } from '../shell/router';
+
+/** Remove keeps persistent volumes. A workload that stays listed because of them can only have its data deleted. */
+export function RemovalButtons({ workload: { id, state, components }, path }: { workload: WorkloadDetail; path: string }) {
+  const removed = components.length === 0 && (state === 'STOPPING' || state === 'SUCCEEDED');
+  const remove = (purge: boolean) => call('DELETE', withQuery(path, { purge })).then(() => navigate(['workloads']));
+  return (
+    <>
+      {!removed && (
+        <ActionButton
+          class="danger"
+          label="Remove"
+          question={{ title: `Remove ${id}?`, text: 'Its tasks will be killed. Any persistent volumes are kept.', action: 'Remove workload' }}
+          run={() => remove(false)}
+        />
+      )}
+      <ActionButton
+        class="danger"
+        label="Delete data"
+        question={{
+          title: `Delete ${id} and its data?`,
+          text: `${removed ? '' : 'Its tasks will be killed. '}The workload and its persistent volumes will be deleted. This cannot be undone.`,
+          action: 'Delete workload and data',
+        }}
+        run={() => remove(true)}
+      />
+    </>
+  );
+}

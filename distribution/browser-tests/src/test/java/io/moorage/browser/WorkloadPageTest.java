@@ -1,0 +1,105 @@
+package io.moorage.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The generic workload page: kept data, the table of components, and the toast of a blocked change. */
+@Tag("full")
+@Tag("console")
+class WorkloadPageTest extends DetailPageTest {
+    private static final String ENGINES = "/moorage/v1/workloads/engine";
+
+    @BeforeAll
+    static void startUp() throws IOException {
+        start(List.of(), "engines");
+    }
+
+    @Test
+    void shouldKeepTheDataOfARemovedClusterUntilItIsDeleted() throws IOException {
+        engine("store", "'head':{'volume':8}");
+        visit("/workloads/engine/store");
+        assertThat(pageStatus()).hasText("ready");
+
+        submit("Remove", "Remove workload");
+        assertThat(row("store")).containsText("its data is kept");
+        link("store").click();
+        assertThat(button("Delete data")).isVisible();
+        assertThat(button("Remove")).hasCount(0);
+        assertThat(volumes()).isOne();
+
+        submit("Delete data", "Delete workload and data");
+        assertThat(heading("Workloads")).isVisible();
+        up.await("the data is deleted", () -> up.get(ENGINES + "/store").isEmpty() && volumes() == 0);
+    }
+
+    @Test
+    void shouldSearchSortAndPageComponents() throws IOException {
+        engine(
+                "wide",
+                IntStream.rangeClosed(1, 30)
+                        .mapToObj(i -> "'part%d':{'scalable':true,'count':%d}".formatted(i, i == 7 ? 1 : 0))
+                        .collect(Collectors.joining(",")));
+        visit("/workloads/engine/wide");
+
+        button("Sort by Component").click();
+        assertThat(rows()).hasCount(25);
+        button("Next page").click();
+        assertThat(rows().first()).containsText("part26");
+        button("Sort by Count").click();
+        button("Sort by Count").click();
+        assertThat(rows().first()).containsText("part7");
+        page.getByLabel("Search components").fill("part29");
+        page.reload();
+        assertThat(rows()).hasCount(1);
+
+        page.getByLabel("Count of part29").fill("1");
+        button("Scale part29").click();
+        up.await("it is scaled", () -> up.get(ENGINES + "/wide").path("desired").asInt() == 2);
+    }
+
+    @Test
+    void shouldDismissOrOverrideTheRejectionOfAChangeDuringADeployment() throws IOException {
+        up.post(json("{'id':'/stuck','cmd':'sleep 3600','cpus':999,'mem':16}"));
+        visit("/workloads/service/%2Fstuck");
+        var toast = page.getByTestId("outcome");
+        page.getByLabel("Count of instances").fill("3");
+
+        button("Scale instances").click();
+        assertThat(button("Override the deployment")).isFocused();
+        button("Dismiss").click();
+        assertThat(toast).isEmpty();
+        assertThat(up.app("/stuck").path("instances").asInt()).isOne();
+
+        button("Scale instances").click();
+        button("Override the deployment").click();
+        assertThat(toast).hasText("Scale instances: done.");
+        assertThat(up.app("/stuck").path("instances").asInt()).isEqualTo(3);
+    }
+
+    private static void engine(String id, String components) throws IOException {
+        up.post(
+                ENGINES,
+                json("{'id':'%s','template':{%s,'command':'exec sleep 3600','components':{%s}}}"
+                        .formatted(id, SMALL, components)));
+    }
+
+    private static int volumes() {
+        return up.get("/moorage/v1/state")
+                .at("/agents/0/resourcesByKind")
+                .findValues("persistence")
+                .size();
+    }
+
+    private Locator rows() {
+        return page.locator("table[aria-label=Components] tbody tr");
+    }
+}
