@@ -22,7 +22,8 @@ function tickFormat(rangeMillis: number): Intl.DateTimeFormat {
 }
 
 export function Timeline({ spans }: { spans: Span[] }) {
-  const now = useNow();
+  // The clock ticks less often than the data arrives, so a running bar could otherwise end before a finished one.
+  const now = Math.max(useNow(), Date.now());
   if (spans.length === 0) return null;
   const bars = spans.map((span) => {
     const from = Date.parse(span.start);

@@ -28,13 +28,13 @@ const versionColumn: Column<Plugin | AgentPluginRow> = {
   id: 'version',
   title: 'Version',
   value: (plugin) => plugin.version,
-  cell: ({ version, sha256 }) => [version, <small title={`SHA-256 ${sha256}`}>{sha256.slice(0, 12)}</small>],
+  cell: ({ version, sha256 }) => [<span class="nowrap">{version}</span>, <small title={`SHA-256 ${sha256}`}>{sha256.slice(0, 12)}</small>],
 };
 
 const nameOf = (plugin: Plugin): string => plugin.id || plugin.source;
 
 const MASTER_COLUMNS: Column<Plugin>[] = [
-  { id: 'id', title: 'Plugin', value: nameOf, cell: (plugin) => [<strong>{nameOf(plugin)}</strong>, <small>{plugin.bundled ? 'bundled' : plugin.source}</small>] },
+  { id: 'id', title: 'Plugin', value: nameOf, cell: (plugin) => [<strong>{nameOf(plugin)}</strong>, <small class="path">{plugin.bundled ? 'bundled' : plugin.source}</small>] },
   { id: 'status', title: 'Status', value: (plugin) => plugin.state, cell: (plugin) => <PluginStatus status={plugin.state} reason={plugin.reason} /> },
   versionColumn,
   { id: 'framework', title: 'Framework', value: (plugin) => plugin.framework },

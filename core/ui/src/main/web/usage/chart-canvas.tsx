@@ -49,7 +49,7 @@ function options({ lines, format, binary, onSelect }: Props): Omit<uPlot.Options
       y: { range: (_plot, _min, max) => [0, max > 0 ? Math.max(0.05, max * 1.1) : 1] },
     },
     axes: [
-      { ...axis, size: 24, space: 75, grid: { show: false }, values: (_plot, ticks, _axis, _space, step) => ticks.map((tick) => timeLabel(tick, step)) },
+      { ...axis, size: 28, gap: 9, space: 75, grid: { show: false }, values: (_plot, ticks, _axis, _space, step) => ticks.map((tick) => timeLabel(tick, step)) },
       { ...axis, size: 64, space: 28, grid: { stroke: cssToken('--border'), width: 1 }, values: (_plot, ticks) => ticks.map((tick) => format(tick)), ...(binary && { incrs: POWERS_OF_TWO }) },
     ],
     hooks: { setCursor: [(plot) => onSelect(plot.cursor.idx ?? undefined)] },

@@ -15,7 +15,7 @@ export const nameColumn: Column<WorkloadRow> = {
     <>
       <a href={workloadHref(kind, id)}>{id}</a> {kind === 'pod' && <span class="count">pod</span>}
       {details.type === 'workflow' && <span class="count">workflow</span>}
-      <small class="one-line">{details.image ?? details.command}</small>
+      {kind !== 'pod' && <small class="one-line">{details.image ?? details.command}</small>}
     </>
   ),
 };
