@@ -44,6 +44,24 @@ class EditorPageTest extends DetailPageTest {
         assertThat(up.has("/checked")).isFalse();
     }
 
+    @Test
+    void shouldCancelAnEditAndConfirmOnlyIfThereAreChanges() throws IOException {
+        deploy("kept", "sleep 3600", "");
+        visit("/services/%2Fkept/edit");
+        button("Cancel").click();
+        assertThat(heading("/kept")).isVisible();
+
+        link("Edit").click();
+        type(app("kept", "sleep 77", ""));
+        submit("Cancel", "Go back");
+        assertThat(editor()).containsText("sleep 77");
+        submit("Cancel", "Discard changes");
+
+        link("Edit").click();
+        assertThat(editor()).containsText("sleep 3600");
+        assertThat(up.app("/kept").path("cmd").asText()).isEqualTo("sleep 3600");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "Service,/hello,Instances",

@@ -7,15 +7,10 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,7 +86,7 @@ class PluginPagesTest extends PageTest {
 
     @Test
     void shouldLetAPluginPageUseOnlyItsOwnRoutes() throws Exception {
-        install();
+        install(NotePluginZip.write(up.plugins()));
         page.locator("nav").getByText("Notes").click();
         var frame = page.frameLocator("iframe");
 
@@ -104,29 +99,8 @@ class PluginPagesTest extends PageTest {
                 .startsWith("sandbox ");
     }
 
-    private void install() throws Exception {
-        var name = NotePlugin.class.getName();
-        var classFile = name.replace('.', '/') + ".class";
-        var file = Files.createDirectories(up.plugins()).resolve("note.zip");
-        try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            zip.putNextEntry(new ZipEntry("plugin.properties"));
-            zip.write(
-                    "plugin.id=note\nplugin.version=1.0.0\nplugin.requires=>=0.1.0\n".getBytes(StandardCharsets.UTF_8));
-            zip.putNextEntry(new ZipEntry("classes/META-INF/extensions.idx"));
-            zip.write(name.getBytes(StandardCharsets.UTF_8));
-            zip.putNextEntry(new ZipEntry("classes/" + classFile));
-            Files.copy(Path.of("target/test-classes", classFile), zip);
-        }
-        install(file);
-    }
-
     private void install(Path file) throws Exception {
-        var sha256 =
-                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        var installed = client.post(
-                "/moorage/v1/plugins",
-                Optional.of(
-                        Json.object().put("file", file.getFileName().toString()).put("sha256", sha256)));
+        var installed = client.post("/moorage/v1/plugins", Optional.of(NotePluginZip.installRequest(file)));
         Assertions.assertThat(installed.ok()).as(installed.text()).isTrue();
     }
 }
