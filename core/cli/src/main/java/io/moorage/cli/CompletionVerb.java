@@ -34,8 +34,8 @@ final class CompletionVerb extends Verb {
 
     @Override
     ExitCode run() {
-        // One script serves both shells: it loads bashcompinit in zsh.
-        String script = CompletionScript.generate(Moor.commands(surroundings()), checkout);
+        String bash = CompletionScript.generate(Moor.commands(surroundings()), checkout);
+        String script = shell == Shell.zsh ? CompletionScript.forZsh(bash) : bash;
         answer(Json.object().put("shell", shell.name()).put("script", script));
         say(script.stripTrailing());
         return ExitCode.OK;

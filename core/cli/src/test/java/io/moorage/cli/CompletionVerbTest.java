@@ -69,8 +69,9 @@ class CompletionVerbTest {
     }
 
     @Test
-    void shouldLeaveTheAliasesOfZshAlone() {
+    void shouldBeAutoloadableInZshAndLeaveItsAliasesAlone() {
         assertThat(new Terminal(home, Map.of()).run("completion", "zsh").output())
+                .startsWith("#compdef moor\n")
                 .contains("bashcompinit")
                 .doesNotContain("setopt COMPLETE_ALIASES", "alias compopt");
     }

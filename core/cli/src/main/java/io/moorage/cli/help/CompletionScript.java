@@ -46,6 +46,11 @@ public final class CompletionScript {
         return script + TextResource.read("help/dispatch.bash");
     }
 
+    /** Returns a script that zsh can source, or autoload as {@code _moor}. The bash script loads bashcompinit there. */
+    public static String forZsh(String bash) {
+        return "#compdef moor\n" + bash + TextResource.read("help/autoload.zsh");
+    }
+
     private static CommandSpec launcherCommand(String name) {
         var spec = CommandSpec.create();
         var flags = name.equals("test") ? List.of("--help", "--full", "--no-setup", "--seeds") : List.of("--help");
