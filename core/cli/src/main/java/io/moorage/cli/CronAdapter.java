@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.cron.Jobs;
 import io.moorage.cli.definition.Definition;
@@ -7,12 +8,20 @@ import io.moorage.cli.service.PlacedTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** The native format of cron jobs, which {@code moor jobs} lists. */
+/** The native format of cron jobs. */
 record CronAdapter(AskingVerb verb, MasterClient master) implements KindAdapter {
     @Override
     public Submission submission(Definition definition, Submission.Options options, Map<String, Definition> siblings) {
         return new CronRun(verb, new Jobs(master), definition, siblings);
+    }
+
+    /** Ignores failures: the cron framework is optional, and {@code moor jobs} reports why it cannot be read. */
+    @Override
+    public Optional<Listing> list(Consumer<FailedException> failed) {
+        var jobs = KindAdapter.orEmpty(new Jobs(master)::summary, ignored -> {});
+        return Optional.of(new Listing("cronJobs", jobs, JobsVerb.table(jobs)));
     }
 
     @Override

@@ -146,6 +146,11 @@ final class JobsVerb extends AskingVerb {
             say("No cron jobs. Create one with 'moor run FILE', using a file that has a \"schedule\".");
             return ExitCode.OK;
         }
+        say((Object) table(list));
+        return ExitCode.OK;
+    }
+
+    static Table table(List<JsonNode> list) {
         var table = new Table("JOB", "LAST", "STATE", "NEXT", "SCHEDULE OR PARENTS");
         list.forEach(job -> table.row(
                 job.path("name").asText(),
@@ -155,8 +160,7 @@ final class JobsVerb extends AskingVerb {
                 job.path("parents").isEmpty()
                         ? job.path("schedule").asText()
                         : "after " + job.path("parents").toString()));
-        say((Object) table);
-        return ExitCode.OK;
+        return table;
     }
 
     private static String state(JsonNode job) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "ps", description = "List apps, batch jobs and the workloads of plugins.")
+@Command(name = "ps", description = "List apps, cron jobs, batch jobs and the workloads of plugins.")
 final class PsVerb extends AskingVerb {
     @Option(
             names = {"-t", "--tasks"},

@@ -34,6 +34,7 @@ class InitVerbTest {
             assertThat(terminal.run("jobs", "my-cron", "--now").exitCode()).isZero();
 
             // then
+            assertThat(terminal.run("ps").output()).contains("my-service", "my-cron", "my-batch");
             for (String id : List.of("my-service", "my-cron", "my-batch")) {
                 up.await(id + " prints", () -> terminal.run("logs", id).output().contains("Hello from"));
             }

@@ -5,6 +5,8 @@ import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Why a job is as it is, in sentences, from the decisions themselves. */
 final class Explanation {
@@ -59,16 +61,16 @@ final class Explanation {
                 job.nextSlot()
                         .map("The next run is scheduled for %s."::formatted)
                         .orElse("No more runs are scheduled.");
-            case Trigger.Dependent dependent ->
-                "The job runs after its parents %s succeed. Succeeded since the last run: %s."
-                        .formatted(
-                                dependent.parents(),
-                                job.progress().succeeded().stream()
-                                        .map(Progress.ParentSuccess::parent)
-                                        .distinct()
-                                        .sorted()
-                                        .toList());
+            case Trigger.Dependent dependent -> {
+                var succeeded = names(job.progress().succeeded().stream().map(Progress.ParentSuccess::parent));
+                yield "The job runs after these parents succeed: %s. Succeeded since the last run: %s."
+                        .formatted(names(dependent.parents().stream()), succeeded.isEmpty() ? "none" : succeeded);
+            }
         };
+    }
+
+    private static String names(Stream<String> jobs) {
+        return jobs.distinct().sorted().collect(Collectors.joining(", "));
     }
 
     private static String condition(CronState state, Instance instance, Reconciliation<Instance> reconciliation) {
