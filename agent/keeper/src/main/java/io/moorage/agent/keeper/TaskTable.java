@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Every task the keeper remembers, by id. Changed by log records alone; used by the keeper's loop alone. */
+/** Every task the keeper remembers, by id. Changed by log records alone; used under the keeper's lock. */
 final class TaskTable {
     private final TreeMap<KeeperTaskId, TaskState> states = new TreeMap<>();
 
