@@ -70,7 +70,8 @@ final class Statuses {
                 status.exit(),
                 status.container(),
                 status.check(),
-                status.executor());
+                status.executor(),
+                status.healthResults());
     }
 
     /** What an agent says, in words that the framework knows: its tasks that were killed to drain a host are killed to it. */
