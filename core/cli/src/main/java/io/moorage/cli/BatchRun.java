@@ -83,7 +83,7 @@ final class BatchRun implements Submission {
     @Override
     public JsonNode await() {
         var job = new Job(response);
-        never = whyNeverFits(master, job);
+        never = whySubmittedNeverFits(master, job);
         if (never.isPresent()) {
             throw FailedException.refused(
                     "The tasks of '%s' cannot be placed on any agent.".formatted(job.id()),
@@ -98,8 +98,20 @@ final class BatchRun implements Submission {
         return report(verb, new Progress(batches, verb::say).until(job.id(), options.timeout()));
     }
 
+    /** Like {@link #whyNeverFits}, but empty during a failover, which must not fail a job that has been accepted. */
+    static Optional<String> whySubmittedNeverFits(MasterClient master, Job job) {
+        try {
+            return whyNeverFits(master, job);
+        } catch (FailedException e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** Returns why a task of the job, or of one of its steps, is too large for every agent. */
-    static Optional<String> whyNeverFits(MasterClient master, Job job) {
+    private static Optional<String> whyNeverFits(MasterClient master, Job job) {
         var cluster = Cluster.read(master);
         return job.definitions().stream()
                 .flatMap(step -> cluster

@@ -81,7 +81,7 @@ final class BatchRunVerb extends AskingVerb {
         var cancel = new Thread(() -> remove(batches, job));
         Runtime.getRuntime().addShutdownHook(cancel);
         try {
-            BatchRun.whyNeverFits(master, job).ifPresent(why -> {
+            BatchRun.whySubmittedNeverFits(master, job).ifPresent(why -> {
                 throw FailedException.refused(
                         "The command cannot be placed on any agent.", why, "Request fewer resources.");
             });

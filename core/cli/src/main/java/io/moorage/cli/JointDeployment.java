@@ -80,8 +80,8 @@ final class JointDeployment {
 
     private void submitOnce() {
         if (steps.isEmpty()) {
-            check(master.post(path(false), Optional.of(body())));
             var cluster = Cluster.read(master);
+            check(master.post(path(false), Optional.of(body())));
             runs.forEach(run -> steps.computeIfAbsent(run.submittedJointly(cluster), step -> new ArrayList<>())
                     .add(run));
         }

@@ -140,6 +140,17 @@ class BatchVerbsTest {
     }
 
     @Test
+    void shouldNotFailAnAcceptedJobDuringAFailover() throws IOException {
+        // given
+        master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0))
+                .answerNow("GET /moorage/v1/state", 503, "{\"message\":\"Cannot reach the leading master.\"}");
+        // when
+        var result = terminal.run("run", file(DEFINITION), "--detach");
+        // then
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+    }
+
+    @Test
     void shouldTellWhyItIsNotTaken() throws IOException {
         // when
         var absent = terminal.run("run", file(DEFINITION));
