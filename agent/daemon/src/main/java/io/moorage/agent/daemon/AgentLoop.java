@@ -151,13 +151,16 @@ final class AgentLoop implements AutoCloseable {
             if (input instanceof AgentInput.Container event) {
                 events.add(event, now);
             } else {
+                if (!EventBatcher.mayOvertake(input)) {
+                    group.addAll(events.release());
+                }
                 group.add(input);
             }
         }
         boolean due =
                 engine.nextDeadline().filter(at -> !at.isAfter(clock.instant())).isPresent();
         // A deadline must not kill a task that has already exited.
-        if (due || closing || events.remaining(now) == 0) {
+        if (due || events.remaining(now) == 0) {
             group.addAll(events.release());
         }
         if (due) {

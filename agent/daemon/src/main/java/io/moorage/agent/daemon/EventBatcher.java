@@ -3,6 +3,7 @@ package io.moorage.agent.daemon;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,16 @@ final class EventBatcher {
     private final Map<ContainerId, Long> launchTimes = new HashMap<>();
     private final List<AgentInput.Container> held = new ArrayList<>();
     private long releaseAt;
+
+    /** Returns whether an input may be handled before the held events. For example, a kill must not overtake an exit. */
+    static boolean mayOvertake(AgentInput input) {
+        return input instanceof AgentInput.FromMaster from
+                && (from.message() instanceof ToAgent.Acknowledge
+                        || from.message() instanceof ToAgent.Acknowledgements
+                        || (from.message() instanceof ToAgent.Launch launch
+                                && launch.tasks().stream()
+                                        .allMatch(task -> task.executor().isEmpty())));
+    }
 
     void launched(ContainerId id, long now) {
         launchTimes.put(id, now);

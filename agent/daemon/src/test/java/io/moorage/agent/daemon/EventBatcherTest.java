@@ -3,9 +3,16 @@ package io.moorage.agent.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.engine.AgentInput;
+import io.moorage.api.ClusterId;
 import io.moorage.api.ContainerId;
+import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskId;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.link.ToAgent;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EventBatcherTest {
@@ -73,6 +80,20 @@ class EventBatcherTest {
         batcher.add(exited("last"), 0);
 
         assertThat(batcher.remaining(0)).isZero();
+    }
+
+    @Test
+    void shouldLetLaunchesButNotKillsOvertakeEvents() {
+        var epoch = new Epoch(new ClusterId("c"), 1);
+        var framework = new FrameworkId("f");
+        var launch = new ToAgent.Launch(framework, 1, List.of());
+        var kill = new ToAgent.Kill(framework, new TaskId("t"), Optional.empty());
+
+        assertThat(EventBatcher.mayOvertake(new AgentInput.FromMaster(1, epoch, launch)))
+                .isTrue();
+        assertThat(EventBatcher.mayOvertake(new AgentInput.FromMaster(1, epoch, kill)))
+                .isFalse();
+        assertThat(EventBatcher.mayOvertake(new AgentInput.Deadline())).isFalse();
     }
 
     private void launch(String id, long now) {
