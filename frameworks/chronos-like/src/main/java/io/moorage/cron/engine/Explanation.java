@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Trigger;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
@@ -69,8 +70,8 @@ final class Explanation {
         };
     }
 
-    private static String names(Stream<String> jobs) {
-        return jobs.distinct().sorted().collect(Collectors.joining(", "));
+    private static String names(Stream<JobName> jobs) {
+        return jobs.map(JobName::toString).distinct().sorted().collect(Collectors.joining(", "));
     }
 
     private static String condition(CronState state, Instance instance, Reconciliation<Instance> reconciliation) {
