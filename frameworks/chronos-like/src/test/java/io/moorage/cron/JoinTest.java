@@ -91,7 +91,7 @@ class JoinTest extends CronScenario {
             status("PUT", "job/success/top");
         }
         end(first, TaskState.TASK_FINISHED);
-        assertThat(explained("end").toString()).doesNotContain("matching offer").contains("last run: [slow, top]");
+        assertThat(explained("end").toString()).doesNotContain("matching offer").contains("last run: slow, top.");
     }
 
     @ParameterizedTest
