@@ -54,7 +54,7 @@ class ZeroDowntimeTest {
         body=$(/bin/busybox head -c $CONTENT_LENGTH)
         printf "Content-Type: text/plain\\\\r\\\\n\\\\r\\\\n"; echo $body$VERSION' > cgi-bin/echo
         /bin/busybox chmod +x cgi-bin/echo
-        exec /bin/busybox httpd -f -p %s
+        exec /bin/busybox httpd -f -p ADDRESS
         """;
 
     private final Map<String, MoorProcess> masters = new LinkedHashMap<>();
@@ -171,7 +171,7 @@ class ZeroDowntimeTest {
 
     private static JsonNode define(ObjectNode app, int servicePort) {
         boolean bridged = app.at("/networks/0/mode").asText().equals("container/bridge");
-        app.put("cmd", SERVER.formatted(bridged ? CONTAINER_PORT : "127.0.0.1:$PORT0"))
+        app.put("cmd", SERVER.replace("ADDRESS", bridged ? Integer.toString(CONTAINER_PORT) : "127.0.0.1:$PORT0"))
                 .put("instances", 2)
                 .put("cpus", 0.5)
                 .put("mem", 64)
