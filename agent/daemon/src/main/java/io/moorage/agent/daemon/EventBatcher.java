@@ -7,13 +7,15 @@ import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Holds back container events while a burst of launches is likely to produce more, so that they share one journal sync,
- * one message and one commit on the master. The events of a lone launch are not delayed. Times are monotonic
- * nanoseconds. Not thread-safe.
+ * one message and one commit on the master. Launches form a burst only if one arrives before another has started, so
+ * consecutive launches are not delayed. Times are monotonic nanoseconds. Not thread-safe.
  */
 final class EventBatcher {
     static final Duration HOLD_MAX = Duration.ofMillis(20);
@@ -25,6 +27,8 @@ final class EventBatcher {
 
     private final Map<ContainerId, Long> launchTimes = new HashMap<>();
     private final List<AgentInput.Container> held = new ArrayList<>();
+    private final Set<ContainerId> starting = new HashSet<>();
+    private boolean burst;
     private long releaseAt;
 
     /** Returns whether an input may be handled before the held events. For example, a kill must not overtake an exit. */
@@ -38,16 +42,25 @@ final class EventBatcher {
     }
 
     void launched(ContainerId id, long now) {
+        expire(now);
+        burst |= !starting.isEmpty();
+        starting.add(id);
         launchTimes.put(id, now);
+    }
+
+    private void expire(long now) {
+        launchTimes.values().removeIf(launch -> now - launch > RECENT.toNanos());
+        starting.retainAll(launchTimes.keySet());
+        burst &= !launchTimes.isEmpty();
     }
 
     void add(AgentInput.Container input, long now) {
         var event = input.event();
         if (held.isEmpty()) {
-            launchTimes.values().removeIf(launch -> now - launch > RECENT.toNanos());
-            int others = launchTimes.size() - (launchTimes.containsKey(event.containerId()) ? 1 : 0);
-            releaseAt = others == 0 ? now : now + HOLD_MAX.toNanos();
+            expire(now);
+            releaseAt = burst ? now + HOLD_MAX.toNanos() : now;
         }
+        starting.remove(event.containerId());
         held.add(input);
         if (event instanceof ContainerEvent.Exited || event instanceof ContainerEvent.Failed) {
             launchTimes.remove(event.containerId());
@@ -66,6 +79,7 @@ final class EventBatcher {
     List<AgentInput.Container> release() {
         var released = List.copyOf(held);
         held.clear();
+        burst &= !starting.isEmpty();
         return released;
     }
 }

@@ -32,6 +32,18 @@ class EventBatcherTest {
     }
 
     @Test
+    void shouldNotDelayConsecutiveLaunches() {
+        launch("a", 0);
+        batcher.add(started("a"), 1);
+        assertThat(batcher.release()).hasSize(1);
+
+        launch("b", 2);
+        batcher.add(started("b"), 3);
+
+        assertThat(batcher.remaining(3)).isZero();
+    }
+
+    @Test
     void shouldHoldABurstUntilItsLastContainerExits() {
         launch("a", 0);
         launch("b", 0);
@@ -72,6 +84,7 @@ class EventBatcherTest {
     @Test
     void shouldReleaseAFullBatch() {
         launch("slow", 0);
+        launch("slower", 0);
         for (int i = 1; i < EventBatcher.EVENTS_MAX; i++) {
             batcher.add(exited("c" + i), 0);
         }
