@@ -66,7 +66,7 @@
     <!-- Reproducible archives: every entry carries this date. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <vertx.version>5.0.10</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <ratis.version>3.3.0</ratis.version>
     <pf4j.version>3.15.0</pf4j.version>
