@@ -94,7 +94,7 @@ final class AgentPart {
             var agent = Agent.start(
                     settings,
                     runtimes(host, flags, data, users, fetcher, secrets),
-                    new ProbedHealth(plugins.probes()),
+                    new ProbedHealth(settings, plugins.probes()),
                     new HostView(
                             host::usage,
                             fetcher::metrics,

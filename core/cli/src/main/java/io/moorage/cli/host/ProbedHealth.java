@@ -1,5 +1,6 @@
 package io.moorage.cli.host;
 
+import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.HealthWatch;
 import io.moorage.agent.runtime.health.CommandProbes;
 import io.moorage.agent.runtime.health.HealthChecker;
@@ -13,8 +14,8 @@ final class ProbedHealth implements HealthWatch {
     private final HealthChecker checker;
     private volatile Optional<Listener> listener = Optional.empty();
 
-    ProbedHealth(CommandProbes commands) {
-        checker = new HealthChecker(commands, this::on);
+    ProbedHealth(AgentSettings agent, CommandProbes commands) {
+        checker = new HealthChecker(agent.ip(), agent.hostname(), commands, this::on);
     }
 
     private void on(HealthReport report) {

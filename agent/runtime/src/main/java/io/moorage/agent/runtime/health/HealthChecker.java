@@ -28,14 +28,23 @@ public final class HealthChecker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthChecker.class);
 
+    private final String agentIp;
+    private final String agentHostname;
     private final CommandProbes commands;
     private final HealthListener listener;
     private final Map<ContainerId, List<Watch>> watches = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor timer;
     private final ExecutorService probes;
 
-    /** @param commands how commands of checks are run */
-    public HealthChecker(CommandProbes commands, HealthListener listener) {
+    /**
+     * Creates a checker for the tasks of one agent.
+     *
+     * @param agentIp the address at which the ports of tasks are reachable
+     * @param commands how commands of checks are run
+     */
+    public HealthChecker(String agentIp, String agentHostname, CommandProbes commands, HealthListener listener) {
+        this.agentIp = agentIp;
+        this.agentHostname = agentHostname;
         this.commands = commands;
         this.listener = listener;
         timer = new ScheduledThreadPoolExecutor(
@@ -72,10 +81,11 @@ public final class HealthChecker implements AutoCloseable {
     }
 
     private void watch(ContainerConfig container, String ip, Function<HealthCheck, HealthTally> tally) {
+        var hosts = new ProbeHosts(agentIp, agentHostname, ip);
         var health = container.task().healthChecks().stream()
-                .map(one -> Watch.ofHealth(container, ip, tally.apply(one)))
+                .map(one -> Watch.ofHealth(container, hosts, tally.apply(one)))
                 .toList();
-        var check = container.task().check().map(info -> Watch.ofCheck(container, ip, info));
+        var check = container.task().check().map(info -> Watch.ofCheck(container, hosts, info));
         var both = Stream.concat(health.stream(), check.stream()).toList();
         if (!both.isEmpty() && watches.putIfAbsent(container.containerId(), both) == null) {
             both.forEach(watch -> after(watch.delay(), watch));

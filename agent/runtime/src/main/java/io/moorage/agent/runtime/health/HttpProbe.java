@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Healthy on a status of 200 to 399. By raw sockets, because of what a task's answer must not do to the agent: it is read up to a bound and a
@@ -20,6 +21,7 @@ final class HttpProbe {
     private final String host;
     private final Deadline deadline;
     private final boolean readsBody;
+    private boolean connected;
 
     private record Response(ResponseHead head, Optional<CheckStatus.Body> body) {}
 
@@ -29,12 +31,26 @@ final class HttpProbe {
         this.deadline = deadline;
     }
 
-    static ProbeResult run(String host, HealthCheck.Http check, Duration timeout, boolean readsBody) {
+    /** Probes the first host that accepts a connection. If none does, the result is that of the first host. */
+    static ProbeResult run(Stream<String> hosts, HealthCheck.Http check, Duration timeout, boolean readsBody) {
+        var deadline = Deadline.in(timeout);
+        var failure = Optional.<ProbeResult>empty();
+        for (var each = hosts.iterator(); each.hasNext(); ) {
+            var probe = new HttpProbe(each.next(), deadline, readsBody);
+            var result = probe.run(check);
+            if (probe.connected) {
+                return result;
+            }
+            failure = failure.or(() -> Optional.of(result));
+        }
+        return failure.orElseThrow();
+    }
+
+    private ProbeResult run(HealthCheck.Http check) {
         var path = check.path().startsWith("/") ? check.path() : "/" + check.path();
-        var first = "%s://%s:%d%s"
-                .formatted(check.scheme(), host.contains(":") ? "[" + host + "]" : host, check.port(), path);
+        var first = check.scheme() + "://" + ProbeHosts.authority(host, check.port()) + path;
         try {
-            return new HttpProbe(host, Deadline.in(timeout), readsBody).follow(URI.create(first));
+            return follow(URI.create(first));
         } catch (IOException | IllegalArgumentException e) {
             return noAnswer("GET %s failed: %s".formatted(first, e.getMessage()));
         }
@@ -79,6 +95,7 @@ final class HttpProbe {
         int port = at.getPort() >= 0 ? at.getPort() : secure ? 443 : 80;
         try (var plain = new Socket()) {
             plain.connect(new InetSocketAddress(InetAddress.getByName(host), port), deadline.millisLeft());
+            connected = true;
             deadline.bound(plain);
             try (var socket = secure ? AnyCertificate.layer(plain, host, port) : plain) {
                 socket.getOutputStream().write(request(at, port));

@@ -7,15 +7,30 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Healthy when a connection opens. */
 final class TcpProbe {
     private TcpProbe() {}
 
-    static ProbeResult run(String host, int port, Duration timeout) {
+    /** Tries the hosts in turn. If none accepts a connection, the result is that of the first host. */
+    static ProbeResult run(Stream<String> hosts, int port, Duration timeout) {
+        var deadline = Deadline.in(timeout);
+        var failure = Optional.<ProbeResult>empty();
+        for (var each = hosts.iterator(); each.hasNext(); ) {
+            var result = connect(each.next(), port, deadline);
+            if (result.works()) {
+                return result;
+            }
+            failure = failure.or(() -> Optional.of(result));
+        }
+        return failure.orElseThrow();
+    }
+
+    private static ProbeResult connect(String host, int port, Deadline deadline) {
         try (var socket = new Socket()) {
             socket.connect(
-                    new InetSocketAddress(host, port), Deadline.in(timeout).millisLeft());
+                    new InetSocketAddress(host, port), deadline.millisLeft());
             return result(Optional.of(true), Optional.empty());
         } catch (SocketTimeoutException e) {
             return result(Optional.empty(), problem(host, port, e));
@@ -29,6 +44,6 @@ final class TcpProbe {
     }
 
     private static Optional<String> problem(String host, int port, IOException e) {
-        return Optional.of("Connection to %s:%d failed: %s".formatted(host, port, e.getMessage()));
+        return Optional.of("Connection to %s failed: %s".formatted(ProbeHosts.authority(host, port), e.getMessage()));
     }
 }

@@ -9,12 +9,13 @@ import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The probes of one container for one purpose, its health or its check; they come one after the other. */
 final class Watch {
     private final ContainerConfig container;
-    private final String host;
+    private final ProbeHosts hosts;
     private final CheckInfo schedule;
     private final long startedNanos = System.nanoTime();
     private volatile @Nullable HealthTally tally;
@@ -23,36 +24,23 @@ final class Watch {
     private volatile HealthResult health;
     private volatile boolean readsBody;
 
-    private Watch(ContainerConfig container, String ip, CheckInfo schedule, @Nullable HealthTally tally) {
+    private Watch(ContainerConfig container, ProbeHosts hosts, CheckInfo schedule, @Nullable HealthTally tally) {
         this.container = container;
         this.schedule = schedule;
         this.tally = tally;
         health = HealthResult.of(passing());
         readsBody = !schedule.reportBodyUntil().isEmpty();
-        var loopback = tally != null && tally.check().ipv6() ? "::1" : "127.0.0.1";
-        host = ip.isEmpty() || mapped(container, schedule.probe()) ? loopback : ip;
+        this.hosts = hosts;
     }
 
-    /** @param ip of the container's own; empty for its host's */
-    static Watch ofHealth(ContainerConfig container, String ip, HealthTally tally) {
+    static Watch ofHealth(ContainerConfig container, ProbeHosts hosts, HealthTally tally) {
         var check = tally.check();
         var schedule = new CheckInfo(check.probe(), check.delay(), check.interval(), check.timeout());
-        return new Watch(container, ip, schedule, tally);
+        return new Watch(container, hosts, schedule, tally);
     }
 
-    /** @param ip of the container's own; empty for its host's */
-    static Watch ofCheck(ContainerConfig container, String ip, CheckInfo check) {
-        return new Watch(container, ip, check, null);
-    }
-
-    /** Whether a port of the host leads there; Mesos' frameworks name the port inside the container. */
-    private static boolean mapped(ContainerConfig container, HealthCheck.Probe probe) {
-        int port = switch (probe) {
-            case HealthCheck.Http http -> http.port();
-            case HealthCheck.Tcp tcp -> tcp.port();
-            case HealthCheck.Command command -> 0;
-        };
-        return container.portMappings().stream().anyMatch(mapping -> mapping.hostPort() == port);
+    static Watch ofCheck(ContainerConfig container, ProbeHosts hosts, CheckInfo check) {
+        return new Watch(container, hosts, check, null);
     }
 
     ContainerId id() {
@@ -75,10 +63,15 @@ final class Watch {
     ProbeResult probe(CommandProbes commands) {
         var timeout = schedule.timeout();
         return switch (schedule.probe()) {
-            case HealthCheck.Http http -> HttpProbe.run(host, http, timeout, readsBody);
-            case HealthCheck.Tcp tcp -> TcpProbe.run(host, tcp.port(), timeout);
+            case HealthCheck.Http http -> HttpProbe.run(hosts(http.port()), http, timeout, readsBody);
+            case HealthCheck.Tcp tcp -> TcpProbe.run(hosts(tcp.port()), tcp.port(), timeout);
             case HealthCheck.Command command -> commands.run(container, command.command(), timeout);
         };
+    }
+
+    private Stream<String> hosts(int port) {
+        var now = tally;
+        return hosts.of(container, port, now != null && now.check().ipv6());
     }
 
     /** What is to be told of a result. */

@@ -45,6 +45,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthCheckerTest {
+    private static final String AGENT_IP = "127.0.0.11";
+    private static final String AGENT_HOSTNAME = "127.0.1.1";
     private static final Duration SOON = Duration.ofMillis(5);
     private static final Duration LATE = Duration.ofSeconds(30);
 
@@ -52,7 +54,7 @@ class HealthCheckerTest {
     Path sandbox;
 
     private final LinkedBlockingQueue<HealthReport> reports = new LinkedBlockingQueue<>();
-    private HealthChecker checker = new HealthChecker(new SandboxCommands(HostUsers.agentAlone()), reports::add);
+    private HealthChecker checker = new HealthChecker(AGENT_IP, AGENT_HOSTNAME, new SandboxCommands(HostUsers.agentAlone()), reports::add);
 
     @AfterEach
     void close() {
@@ -233,7 +235,7 @@ class HealthCheckerTest {
         var probing = new CountDownLatch(1);
         var forgotten = new CountDownLatch(1);
         checker.close();
-        checker = new HealthChecker(
+        checker = new HealthChecker(AGENT_IP, AGENT_HOSTNAME, 
                 (container, command, timeout) -> {
                     probing.countDown();
                     await(forgotten);
@@ -260,7 +262,7 @@ class HealthCheckerTest {
         var probing = new AtomicInteger();
         var go = new CountDownLatch(1);
         checker.close();
-        checker = new HealthChecker(
+        checker = new HealthChecker(AGENT_IP, AGENT_HOSTNAME, 
                 (container, command, timeout) -> {
                     probing.incrementAndGet();
                     await(go);
@@ -299,7 +301,65 @@ class HealthCheckerTest {
 
             // then
             assertThat(own).isInstanceOf(HealthReport.Healthy.class);
-            assertThat(next()).asString().contains("Connection to 127.0.0.1:%d failed".formatted(port));
+            assertThat(next()).asString().contains("Connection to 127.0.0.11:%d failed".formatted(port));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // The agent's address, loopback, and the address of the agent's host name.
+        "host, 127.0.0.11, true",
+        "host, 127.0.0.1, true",
+        "host, 127.0.1.1, true",
+        "host, 127.0.0.12, false",
+        "bridge, 127.0.0.11, true",
+        // The listener on loopback cannot be the container.
+        "bridge, 127.0.0.1, false"
+    })
+    void shouldProbeTheAddressOnWhichThePortIsBoundOrPublished(String network, String bound, boolean passes)
+            throws Exception {
+        // given
+        var server = HttpServer.create(new InetSocketAddress(bound, 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        server.start();
+        int port = server.getAddress().getPort();
+        var info = Optional.of(bridged(port, 80)).filter(unused -> network.equals("bridge"));
+        try {
+            for (var probe : List.of(new HealthCheck.Http("http", port, "/"), new HealthCheck.Tcp(port))) {
+                var task = task(probe, LATE, 1, info);
+
+                // when
+                checker.resume(task, info.isPresent() ? "127.0.0.2" : "", false);
+
+                // then
+                if (passes) {
+                    assertThat(next()).isEqualTo(new HealthReport.Healthy(task.containerId()));
+                } else {
+                    assertThat(next()).asString().contains("Unhealthy", AGENT_IP + ":" + port);
+                }
+                checker.forget(task.containerId());
+            }
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void shouldKeepTheResponseFromTheAgentsAddressWhateverListensOnLoopback() throws Exception {
+        // given
+        try (var task = new ServerSocket(0, 50, InetAddress.getByName(AGENT_IP));
+                var other = new ServerSocket(task.getLocalPort(), 50, InetAddress.getByName("127.0.0.1"))) {
+            task.setSoTimeout(60_000);
+
+            // when
+            checker.watch(task(new HealthCheck.Http("http", other.getLocalPort(), "/"), LATE, 1), "");
+            respond(task, 500);
+
+            // then
+            assertThat(next()).asString().contains(AGENT_IP, "status 500");
         }
     }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,7 +152,7 @@ class HttpProbeTest {
 
         // when
         var http = probe("/", TIMEOUT);
-        var tcp = TcpProbe.run("127.0.0.1", server.getLocalPort(), TIMEOUT);
+        var tcp = TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT);
 
         // then
         assertThat(http.works()).isFalse();
@@ -160,12 +161,12 @@ class HttpProbeTest {
 
     @Test
     void shouldTakeOpenPortForHealthy() {
-        assertThat(TcpProbe.run("127.0.0.1", server.getLocalPort(), TIMEOUT).works())
+        assertThat(TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT).works())
                 .isTrue();
     }
 
     private ProbeResult probe(String path, Duration timeout) {
-        return HttpProbe.run("127.0.0.1", new HealthCheck.Http("http", server.getLocalPort(), path), timeout, false);
+        return HttpProbe.run(Stream.of("127.0.0.1"), new HealthCheck.Http("http", server.getLocalPort(), path), timeout, false);
     }
 
     private void answer(String... answers) {
