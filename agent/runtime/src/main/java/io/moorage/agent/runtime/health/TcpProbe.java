@@ -29,8 +29,7 @@ final class TcpProbe {
 
     private static ProbeResult connect(String host, int port, Deadline deadline) {
         try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(host, port), deadline.millisLeft());
+            socket.connect(new InetSocketAddress(host, port), deadline.millisLeft());
             return result(Optional.of(true), Optional.empty());
         } catch (SocketTimeoutException e) {
             return result(Optional.empty(), problem(host, port, e));

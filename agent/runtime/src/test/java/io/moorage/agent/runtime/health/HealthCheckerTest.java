@@ -54,7 +54,8 @@ class HealthCheckerTest {
     Path sandbox;
 
     private final LinkedBlockingQueue<HealthReport> reports = new LinkedBlockingQueue<>();
-    private HealthChecker checker = new HealthChecker(AGENT_IP, AGENT_HOSTNAME, new SandboxCommands(HostUsers.agentAlone()), reports::add);
+    private HealthChecker checker =
+            new HealthChecker(AGENT_IP, AGENT_HOSTNAME, new SandboxCommands(HostUsers.agentAlone()), reports::add);
 
     @AfterEach
     void close() {
@@ -235,7 +236,9 @@ class HealthCheckerTest {
         var probing = new CountDownLatch(1);
         var forgotten = new CountDownLatch(1);
         checker.close();
-        checker = new HealthChecker(AGENT_IP, AGENT_HOSTNAME, 
+        checker = new HealthChecker(
+                AGENT_IP,
+                AGENT_HOSTNAME,
                 (container, command, timeout) -> {
                     probing.countDown();
                     await(forgotten);
@@ -262,7 +265,9 @@ class HealthCheckerTest {
         var probing = new AtomicInteger();
         var go = new CountDownLatch(1);
         checker.close();
-        checker = new HealthChecker(AGENT_IP, AGENT_HOSTNAME, 
+        checker = new HealthChecker(
+                AGENT_IP,
+                AGENT_HOSTNAME,
                 (container, command, timeout) -> {
                     probing.incrementAndGet();
                     await(go);

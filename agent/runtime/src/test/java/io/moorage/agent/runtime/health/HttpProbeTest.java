@@ -161,12 +161,14 @@ class HttpProbeTest {
 
     @Test
     void shouldTakeOpenPortForHealthy() {
-        assertThat(TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT).works())
+        assertThat(TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT)
+                        .works())
                 .isTrue();
     }
 
     private ProbeResult probe(String path, Duration timeout) {
-        return HttpProbe.run(Stream.of("127.0.0.1"), new HealthCheck.Http("http", server.getLocalPort(), path), timeout, false);
+        return HttpProbe.run(
+                Stream.of("127.0.0.1"), new HealthCheck.Http("http", server.getLocalPort(), path), timeout, false);
     }
 
     private void answer(String... answers) {
