@@ -24,7 +24,12 @@ final class TcpForwarder {
     }
 
     void forward(NetSocket downstream, Function<Routes, Optional<Routes.Route>> lookup) {
-        downstream.shutdownHandler(graceful -> {}); // Without a handler, a shutdown closes the socket at once.
+        // Without a handler, a graceful shutdown closes the socket at once. With one, close() only calls the handler.
+        downstream.shutdownHandler(grace -> {
+            if (grace.isZero()) {
+                downstream.close();
+            }
+        });
         var input = downstream.pipe();
         balancer.forward(
                         lookup,
