@@ -9,6 +9,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -24,7 +25,7 @@ public final class HttpEndpoint {
     static final int LINE_BYTES_MAX = 8 * 1024;
     static final int IDLE_SECONDS = 180;
     private static final int BIND_SECONDS = 10;
-    /** Servers with the same negative number share a free port, which those with 0 do not. */
+    /** Servers with the same ID share a free port, which those with port 0 do not. */
     private static final AtomicInteger ANY_PORT = new AtomicInteger();
 
     private final int port;
@@ -46,8 +47,6 @@ public final class HttpEndpoint {
     public static HttpEndpoint open(Vertx vertx, HttpConfig config, Router router, Optional<MasterTrust> trust)
             throws IOException {
         var options = new HttpServerOptions()
-                .setHost(config.host())
-                .setPort(config.port() == 0 ? ANY_PORT.decrementAndGet() : config.port())
                 .setMaxHeaderSize(HEADER_BYTES_MAX)
                 .setMaxInitialLineLength(LINE_BYTES_MAX)
                 // Header bounds do not hold for clear-text HTTP/2 requests, and nobody needs it on one host.
@@ -59,8 +58,11 @@ public final class HttpEndpoint {
         if (trust.isPresent()) {
             ServerTls.configure(vertx, options, config.https(), trust.get());
         }
+        var address = config.port() == 0
+                ? SocketAddress.sharedRandomPort(ANY_PORT.incrementAndGet(), config.host())
+                : SocketAddress.inetSocketAddress(config.port(), config.host());
         try {
-            return new HttpEndpoint(listen(vertx, options, router));
+            return new HttpEndpoint(listen(vertx, options, address, router));
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
                     "Cannot listen on port %d of '%s': %s. Stop the process that is using the port, or configure another port."
@@ -79,7 +81,7 @@ public final class HttpEndpoint {
      * Vert.x serves all connections of a server on one event loop, and hands those of a port to its servers in turns: there is one for each
      * processor. Returns their port.
      */
-    private static int listen(Vertx vertx, HttpServerOptions options, Router router)
+    private static int listen(Vertx vertx, HttpServerOptions options, SocketAddress address, Router router)
             throws ExecutionException, TimeoutException, InterruptedException {
         var broken = new BrokenHandshakes();
         var port = new AtomicInteger();
@@ -91,7 +93,7 @@ public final class HttpEndpoint {
                                         .requestHandler(router)
                                         .exceptionHandler(broken::tell)
                                         .connectionHandler(HttpEndpoint::takeTurns)
-                                        .listen()
+                                        .listen(address)
                                         .onSuccess(server -> port.set(server.actualPort()));
                             }
                         },
