@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-compatibility-tests</artifactId>
   <name>Moorage :: Compatibility tests</name>
-  <description>Checks formats, stored data, the plugin API and upgrades against the last release.</description>
+  <description>Checks formats, stored data, the plugin API and upgrades against the releases.</description>
 
   <dependencies>
     <dependency>
@@ -50,6 +50,20 @@
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
+    </dependency>
+    <!-- Builds the drivers first; their classes are compared with the released ones. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-spark</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>

@@ -1,5 +1,7 @@
 package io.moorage.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.moorage.api.TaskInfo;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.workload.json.JsonText;
@@ -17,9 +19,10 @@ import java.util.function.Consumer;
 import javassist.bytecode.AccessFlag;
 import javassist.bytecode.ClassFile;
 
-/** The classes that plugins compile against, without method bodies or private members. */
+/** The classes that plugins and frameworks compile against, without method bodies or private members. */
 final class ApiSignatures {
-    static final Path RELEASED = Release.FIXTURES.resolve("api-signatures.jar");
+    static final String API = "api-signatures.jar";
+    static final String DRIVERS = "driver-signatures.jar";
 
     private static final List<Class<?>> ONE_PER_MODULE = List.of(TaskInfo.class, JsonText.class, SchedulerHost.class);
     private static final Set<String> KEPT = Set.of("Signature", "Exceptions", "InnerClasses", "AnnotationDefault");
@@ -32,12 +35,26 @@ final class ApiSignatures {
         for (var member : ONE_PER_MODULE) {
             var module = Path.of(
                     member.getProtectionDomain().getCodeSource().getLocation().toURI());
-            for (var file : Archives.read(module).entrySet()) {
-                if (file.getKey().endsWith(".class")) {
-                    classes.put(file.getKey(), edit(file.getValue(), ApiSignatures::strip));
-                }
+            classes.putAll(read(module, ""));
+        }
+        return classes;
+    }
+
+    /** The class files of the two drivers. The Spark jar also contains Mesos' messages, which are left out. */
+    static SortedMap<String, byte[]> readDrivers(Path mesos, Path spark) throws IOException {
+        var classes = read(mesos, "");
+        classes.putAll(read(spark, "io/moorage/spark/"));
+        return classes;
+    }
+
+    private static SortedMap<String, byte[]> read(Path module, String prefix) throws IOException {
+        var classes = new TreeMap<String, byte[]>();
+        for (var file : Archives.read(module).entrySet()) {
+            if (file.getKey().startsWith(prefix) && file.getKey().endsWith(".class")) {
+                classes.put(file.getKey(), edit(file.getValue(), ApiSignatures::strip));
             }
         }
+        assertThat(classes).as("The classes in %s", module).isNotEmpty();
         return classes;
     }
 

@@ -15,27 +15,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the API, the workload library and the test kit with the release, using japicmp. */
+/** Compares the API, the workload library, the test kit and the drivers with each release, using japicmp. */
 class BinaryCompatibilityTest {
     private static final String SCHEDULER = "io/moorage/api/scheduler/Scheduler.class";
 
     @TempDir
     Path directory;
 
-    @Test
-    void shouldKeepEveryReleasedClassAndMethod() throws Exception {
-        assertThat(incompatibilities(ApiSignatures.RELEASED, jar("current", ApiSignatures.read())))
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepEveryReleasedClassAndMethod(Release release) throws Exception {
+        assertThat(incompatibilities(release.fixture(ApiSignatures.API), jar("current", ApiSignatures.read())))
                 .as("Changes that break released plugins; see docs/upgrades.md")
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldKeepEveryClassAndMethodOfTheDrivers(Release release) throws IOException {
+        var current = ApiSignatures.readDrivers(
+                Path.of("../../frameworks/mesos-driver/target/classes"),
+                Path.of("../../frameworks/spark/target/classes"));
+
+        assertThat(incompatibilities(release.fixture(ApiSignatures.DRIVERS), jar("current", current)))
+                .as("Changes that break released frameworks; see docs/upgrades.md")
                 .isEmpty();
     }
 
     @Test
     void shouldDetectARenamedSpiMethod() throws IOException {
-        var released =
-                Objects.requireNonNull(Archives.read(ApiSignatures.RELEASED).get(SCHEDULER));
+        var released = Objects.requireNonNull(
+                Archives.read(Release.FIRST.fixture(ApiSignatures.API)).get(SCHEDULER));
         var renamed = ApiSignatures.edit(
                 released, type -> type.getMethods().getFirst().setName("renamed"));
 
@@ -56,6 +73,8 @@ class BinaryCompatibilityTest {
         options.setOldClassPath(List.of(released.toString()));
         options.setNewClassPath(List.of(current.toString()));
         options.setNoAnnotations(true);
+        options.getIgnoreMissingClasses()
+                .setIgnoreMissingClassRegularExpression(List.of(Pattern.compile("(org[.]apache|scala)[.].*")));
         // Compatible by JLS 13.5, like a new default method: every released implementation overrides the method.
         options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
                 JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));

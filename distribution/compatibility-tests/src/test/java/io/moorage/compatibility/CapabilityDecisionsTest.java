@@ -19,17 +19,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The golden records cover every released element, so an element that they lack is new and needs a decision. */
+/** The golden records cover every element of a release, so an element that they lack needs a decision. */
 class CapabilityDecisionsTest {
-    @Test
-    void shouldDecideOnEveryAdditionToATransmittedFormat() throws IOException {
-        var golden = GoldenRecord.readAll();
+    @ParameterizedTest
+    @EnumSource
+    void shouldDecideOnEveryAdditionToATransmittedFormat(Release release) throws IOException {
+        var golden = GoldenRecord.readAll(release);
         var transmitted = Stream.concat(Formats.gated().stream(), Formats.pluginHost().stream())
                 .toList();
 
-        assertThat(undecided(transmitted, golden))
-                .as("New transmitted elements without @Requires or @Compatible; see docs/upgrades.md")
+        assertThat(undecided(transmitted, golden, release.capabilities()))
+                .as("New transmitted elements without @Compatible or a new capability; see docs/upgrades.md")
                 .isEmpty();
     }
 
@@ -54,19 +57,25 @@ class CapabilityDecisionsTest {
     record Extended(
             int slot,
             @Requires("tty") Optional<String> tty,
+            @Requires("exec") Optional<String> shell,
             @Compatible("A hint.") Optional<String> hint,
             Optional<String> secret) {}
 
     @Test
-    void shouldDetectAFieldWithoutADecision() throws NoSuchFieldException {
+    void shouldDetectAFieldWithoutADecisionOrWithAReleasedCapability() throws NoSuchFieldException {
         var released = Format.cbor("sample", Released.class);
         var golden = GoldenRecord.of(released, released.encode(new Released(3)));
 
-        assertThat(undecided(List.of(Format.cbor("sample", Extended.class)), Map.of("sample", List.of(golden))))
-                .containsExactly(Extended.class.getDeclaredField("secret"));
+        assertThat(undecided(
+                        List.of(Format.cbor("sample", Extended.class)),
+                        Map.of("sample", List.of(golden)),
+                        List.of("exec")))
+                .containsExactlyInAnyOrder(
+                        Extended.class.getDeclaredField("secret"), Extended.class.getDeclaredField("shell"));
     }
 
-    private static Set<AnnotatedElement> undecided(List<Format<?>> formats, Map<String, List<GoldenRecord>> records) {
+    private static Set<AnnotatedElement> undecided(
+            List<Format<?>> formats, Map<String, List<GoldenRecord>> records, List<String> advertised) {
         var released = new HashSet<AnnotatedElement>();
         for (var format : formats) {
             for (var golden : records.getOrDefault(format.name(), List.of())) {
@@ -74,15 +83,18 @@ class CapabilityDecisionsTest {
                 released.addAll(Contents.of(format.decode(golden.bytes()), tree).elements());
             }
         }
-        Predicate<AnnotatedElement> follow = element -> released.contains(element) || !isDecided(element);
+        Predicate<AnnotatedElement> follow = element -> released.contains(element) || !isDecided(element, advertised);
         return formats.stream()
                 .flatMap(format -> Contents.possible(format.type(), follow).stream())
                 .filter(element -> !released.contains(element))
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isDecided(AnnotatedElement element) {
-        return element.isAnnotationPresent(Requires.class) || element.isAnnotationPresent(Compatible.class);
+    /** A capability that the release advertises does not keep an element from it. */
+    private static boolean isDecided(AnnotatedElement element, List<String> advertised) {
+        var requires = element.getAnnotation(Requires.class);
+        return (requires != null && !advertised.contains(requires.value()))
+                || element.isAnnotationPresent(Compatible.class);
     }
 
     private static Set<AnnotatedElement> requiring(List<Format<?>> formats) {

@@ -1,59 +1,165 @@
 package io.moorage.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import io.moorage.agent.runtime.extension.CheckpointFormat;
+import io.moorage.master.secrets.SecretValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Opens the files of a released master and agent that were killed while each framework ran two tasks. */
+/**
+ * Opens the files of a released master and agent that were killed while each framework ran two tasks. Since the second
+ * release, the {@link FeatureWorkloads} ran too.
+ */
 class DataDirectoryTest {
-    @TempDir
-    static Path home;
+    private static final Map<Release, StoredState> STATES = new EnumMap<>(Release.class);
 
-    private static StoredState state;
+    /** The format of each plugin's records, by plugin and key prefix. */
+    private static final Map<String, String> FORMATS = Map.ofEntries(
+            Map.entry("service app:", "service-app"),
+            Map.entry("service version:", "service-app"),
+            Map.entry("service instance:", "service-instance"),
+            Map.entry("service deployment:", "service-deployment"),
+            Map.entry("service group:", "service-group"),
+            Map.entry("service history:", "service-history"),
+            Map.entry("service moorage.volumes/", "volume-binding"),
+            Map.entry("batch job:", "batch-job"),
+            Map.entry("cron job:", "cron-job"),
+            Map.entry("engines moorage.volumes/", "volume-binding"),
+            Map.entry("engines cluster/", "engines-cluster"),
+            Map.entry("engines component/", "engines-component"),
+            Map.entry("engines task/", "engines-task"));
 
     @BeforeAll
-    static void open() throws Exception {
-        Archives.extract(StoredState.RELEASED, home);
-        assertThat(home).isDirectoryRecursivelyContaining("glob:**/sm/snapshot.*");
-        state = StoredState.open(home);
+    static void open(@TempDir Path directory) throws Exception {
+        for (var release : Release.values()) {
+            var home = directory.resolve(release.name());
+            Archives.extract(release.fixture(StoredState.FILE), home);
+            assertThat(home).isDirectoryRecursivelyContaining("glob:**/sm/snapshot.*");
+            STATES.put(release, StoredState.open(home));
+        }
     }
 
-    @Test
-    void shouldRecoverEverythingThatTheReleaseRecovers() throws IOException {
-        var expected = Trees.JSON.readTree(home.resolve(StoredState.EXPECTED).toFile());
+    private static StoredState state(Release release) {
+        return Objects.requireNonNull(STATES.get(release));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldRecoverEverythingThatTheReleaseRecovers(Release release) throws IOException {
+        var state = state(release);
+        var expected =
+                Trees.JSON.readTree(state.home().resolve(StoredState.EXPECTED).toFile());
 
         assertThat(Trees.losses("state", expected, state.json())).isEmpty();
         assertThat(state.journal().reports()).isEmpty();
-        assertThat(state.journal().image().containers()).hasSize(6);
-        assertThat(state.keeperLog()).hasSize(12);
+        assertThat(state.journal().image().containers()).hasSize(release == Release.FIRST ? 6 : 14);
+        assertThat(state.keeperLog()).hasSameSizeAs(expected.required("keeperLog"));
+        assertThat(expected.path("usage").isEmpty()).isEqualTo(release == Release.FIRST);
     }
 
-    @Test
-    void shouldLoadTheServices() {
-        var services = io.moorage.service.engine.StateLoader.load(state.entriesOf("service"));
+    @ParameterizedTest
+    @EnumSource
+    void shouldLoadTheServices(Release release) {
+        var services = io.moorage.service.engine.StateLoader.load(state(release).entriesOf("service"));
 
         assertThat(services.quarantine()).isEmpty();
-        assertThat(services.apps()).map(app -> app.id().value()).containsExactlyInAnyOrder("/in-snapshot", "/in-log");
+        assertThat(services.apps())
+                .map(app -> app.id().value())
+                .containsExactlyInAnyOrderElementsOf(
+                        names(release, "/in-snapshot /in-log", "/shop/licensed /shop/db /pod /canary"));
     }
 
-    @Test
-    void shouldLoadTheCronJobs() {
-        var cron = io.moorage.cron.engine.StateLoader.load(state.entriesOf("cron"), Instant.EPOCH);
+    @ParameterizedTest
+    @EnumSource
+    void shouldLoadTheCronJobs(Release release) {
+        var cron = io.moorage.cron.engine.StateLoader.load(state(release).entriesOf("cron"), Instant.EPOCH);
 
         assertThat(cron.quarantine()).isEmpty();
         assertThat(cron.jobs()).map(job -> job.name().value()).containsExactlyInAnyOrder("in-snapshot", "in-log");
     }
 
-    @Test
-    void shouldLoadTheBatchJobs() {
-        var batch = io.moorage.batch.engine.StateLoader.load(state.entriesOf("batch"));
+    @ParameterizedTest
+    @EnumSource
+    void shouldLoadTheBatchJobs(Release release) {
+        var batch = io.moorage.batch.engine.StateLoader.load(state(release).entriesOf("batch"));
 
         assertThat(batch.setAside()).isEmpty();
-        assertThat(batch.jobs()).map(job -> job.definition().id()).containsExactlyInAnyOrder("in-snapshot", "in-log");
+        assertThat(batch.jobs())
+                .map(job -> job.definition().id())
+                .containsExactlyInAnyOrderElementsOf(
+                        names(release, "in-snapshot in-log", "ci--build ci--test ci--ship"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldLoadTheEngineClusters(Release release) throws ReflectiveOperationException {
+        var type = PluginFormats.load("engines.cluster.Clusters");
+
+        var clusters = type.getConstructor(Map.class).newInstance(state(release).entriesOf("engines"));
+
+        assertThat(type.getMethod("all").invoke(clusters)).asInstanceOf(MAP).containsOnlyKeys("files");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldRewriteTheFrameworksRecordsWithoutLoss(Release release) {
+        var formats = Formats.all().stream().collect(Collectors.toMap(Format::name, format -> format));
+        FORMATS.forEach((place, name) -> {
+            var format = Objects.requireNonNull(formats.get(name));
+            var parts = place.split(" ", 2);
+            var entries = state(release).entriesOf(parts[0]).subMap(parts[1], parts[1] + Character.MAX_VALUE);
+
+            assertThat(entries).as(place).isNotEmpty().allSatisfy((key, stored) -> {
+                var rewritten = format.encode(format.decode(stored.toBytes()));
+                assertThat(Trees.losses(key, format.tree(stored.toBytes()), format.tree(rewritten)))
+                        .isEmpty();
+            });
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldDecryptTheSecrets(Release release) {
+        var state = state(release);
+
+        assertThat(state.registry().decided().secrets().values())
+                .map(secret -> SecretValues.decrypt(secret, state.home().resolve("master")))
+                .containsExactly("hunter2");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldRecoverTheUnitsThatAgentPluginsAssigned(Release release) throws IOException {
+        assertThat(CheckpointFormat.recover(state(release).home().resolve("agent")))
+                .containsExactly("licenses[seat-1]");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldRestoreEverythingInTheBackup(Release release, @TempDir Path target) throws Exception {
+        var home = state(release).home();
+        var expected = Trees.JSON.readTree(home.resolve(StoredState.RESTORED).toFile());
+
+        var restored = StoredState.restore(home.resolve(StoredState.BACKUP), target);
+
+        assertThat(expected.toString()).contains("db/password", "app:/shop/db", "cluster/files");
+        assertThat(Trees.losses("backup", expected, restored)).isEmpty();
+    }
+
+    private static List<String> names(Release release, String always, String sinceSecond) {
+        return List.of((release == Release.FIRST ? always : always + " " + sinceSecond).split(" "));
     }
 }

@@ -1,38 +1,71 @@
 package io.moorage.compatibility;
 
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
 
-/** Writes the release's fixtures. {@code write-fixtures} runs it with the release's jars first on the class path. */
+import io.moorage.link.Capabilities;
+import io.moorage.master.usage.history.UsageFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeSet;
+
+/** Writes a release's fixtures. {@code write-fixtures} runs it with the release's jars first on the class path. */
 final class FixtureWriter {
+    private static final String KEPT = "backup|master/(registry/.*|usage/.*|secret)"
+            + "|agent/(journal/.*|keeper/keeper.log|extensions/.*|agent-plugins/[^/]*[.]properties)";
+
     private FixtureWriter() {}
 
-    /** Takes the release's installation directory and an empty working directory. */
+    /** Takes the release's name, its installation directory and an empty working directory. */
     public static void main(String[] arguments) throws Exception {
-        GoldenRecord.writeAll();
-        Archives.write(ApiSignatures.RELEASED, ApiSignatures.read());
-        writeDataDirectory(Path.of(arguments[0]), Path.of(arguments[1]));
+        var release = Release.of(arguments[0]);
+        var installation = Path.of(arguments[1]);
+        GoldenRecord.writeAll(release);
+        Archives.write(release.fixture(ApiSignatures.API), ApiSignatures.read());
+        Archives.write(
+                release.fixture(ApiSignatures.DRIVERS),
+                ApiSignatures.readDrivers(
+                        installation.resolve("drivers/moorage-mesos-driver.jar"),
+                        installation.resolve("drivers/moorage-spark.jar")));
+        var capabilities = new TreeSet<>(Capabilities.MASTER);
+        capabilities.addAll(Capabilities.AGENT);
+        Files.write(release.fixture(Release.CAPABILITIES), capabilities);
+        var home = Path.of(arguments[2]);
+        runCluster(installation, home);
+        writeDataDirectory(release, home);
     }
 
-    private static void writeDataDirectory(Path release, Path home) throws Exception {
+    private static void runCluster(Path release, Path home) throws Exception {
         try (var cluster = new ProcessCluster(home)) {
+            var features = new FeatureWorkloads(cluster, home);
+            features.installAgentPlugin(release);
             cluster.restartMaster(release);
             cluster.restartAgent(release);
             cluster.runInEachFramework("in-snapshot");
             cluster.send("PUT", "/moorage/v1/weights/web", "{\"weight\": 2}");
+            features.start();
             cluster.stop("master");
             StoredState.takeSnapshot(home);
             cluster.restartMaster(release);
             cluster.restartAgent(release);
             cluster.runInEachFramework("in-log");
             cluster.send("PUT", "/moorage/v1/quota/web", "{\"limits\": {\"cpus\": 1}}");
+            cluster.backUp(home.resolve(StoredState.BACKUP));
+            Await.until(() -> assertThat(
+                            UsageFiles.read(home.resolve("master/usage")).toString())
+                    .contains("in-log"));
         }
+    }
+
+    private static void writeDataDirectory(Release release, Path home) throws Exception {
         var files = Archives.read(home);
-        files.keySet()
-                .removeIf(name -> !name.matches("master/registry/.*|agent/journal/.*|agent/keeper/keeper.log")
-                        || name.endsWith("lock"));
+        files.keySet().removeIf(name -> !name.matches(KEPT) || name.endsWith("lock"));
         files.put(
                 StoredState.EXPECTED,
                 Trees.JSON.writeValueAsBytes(StoredState.open(home).json()));
-        Archives.write(StoredState.RELEASED, files);
+        files.put(
+                StoredState.RESTORED,
+                Trees.JSON.writeValueAsBytes(
+                        StoredState.restore(home.resolve(StoredState.BACKUP), home.resolve("restored"))));
+        Archives.write(release.fixture(StoredState.FILE), files);
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.compatibility;
 
 import io.moorage.agent.engine.JournalRecord;
 import io.moorage.agent.keeper.KeeperFormats;
+import io.moorage.agent.runtime.extension.CheckpointFormat;
 import io.moorage.batch.engine.BatchFormats;
 import io.moorage.cron.engine.CronFormats;
 import io.moorage.engine.change.DurableChange;
@@ -48,6 +49,7 @@ final class Formats {
         List<Format<?>> single = List.of(
                 Format.cbor("journal", JournalRecord.class),
                 EventFormat.get(),
+                CheckpointFormat.get(),
                 Format.versioned("usage-history", BlockSection.class, BlockSection.CODEC),
                 Format.versioned("grid-history", HistoryPage.class, HistoryPage.CODEC));
         return Stream.of(
@@ -58,7 +60,8 @@ final class Formats {
                         KeeperFormats.all(),
                         ServiceFormats.all(),
                         CronFormats.all(),
-                        BatchFormats.all())
+                        BatchFormats.all(),
+                        PluginFormats.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -27,15 +27,15 @@ record GoldenRecord(String hex, List<String> values) {
     }
 
     /** The records of each format, by its name. */
-    static Map<String, List<GoldenRecord>> readAll() throws IOException {
+    static Map<String, List<GoldenRecord>> readAll(Release release) throws IOException {
         var records = new TreeMap<String, List<GoldenRecord>>();
-        for (var entry : Archives.read(Release.FIXTURES.resolve(FILE)).entrySet()) {
+        for (var entry : Archives.read(release.fixture(FILE)).entrySet()) {
             records.put(entry.getKey(), List.of(Trees.JSON.readValue(entry.getValue(), GoldenRecord[].class)));
         }
         return records;
     }
 
-    static void writeAll() throws IOException {
+    static void writeAll(Release release) throws IOException {
         var entries = new TreeMap<String, byte[]>();
         for (var format : Formats.all()) {
             List<?> values = format.examples().isEmpty() ? covering(format) : format.examples();
@@ -44,7 +44,7 @@ record GoldenRecord(String hex, List<String> values) {
                     .toList();
             entries.put(format.name(), Trees.JSON.writeValueAsBytes(records));
         }
-        Archives.write(Release.FIXTURES.resolve(FILE), entries);
+        Archives.write(release.fixture(FILE), entries);
     }
 
     static GoldenRecord of(Format<?> format, byte[] bytes) {

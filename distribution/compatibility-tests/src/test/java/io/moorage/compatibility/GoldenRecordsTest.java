@@ -16,20 +16,25 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GoldenRecordsTest {
     static Stream<Arguments> released() throws IOException {
         var formats = Formats.all().stream().collect(Collectors.toMap(Format::name, format -> format));
-        var records = GoldenRecord.readAll();
-        assertThat(formats.keySet()).containsAll(records.keySet());
-        return records.entrySet().stream().map(entry -> Arguments.of(formats.get(entry.getKey()), entry.getValue()));
+        var cases = Stream.<Arguments>builder();
+        for (var release : Release.values()) {
+            var records = GoldenRecord.readAll(release);
+            assertThat(formats.keySet()).containsAll(records.keySet());
+            records.forEach((name, golden) -> cases.add(Arguments.of(release, formats.get(name), golden)));
+        }
+        return cases.build();
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0} {1}")
     @MethodSource("released")
-    void shouldReadAndRewriteEverythingThatTheReleaseWrote(Format<?> format, List<GoldenRecord> records) {
+    void shouldReadAndRewriteEverythingThatTheReleaseWrote(
+            Release release, Format<?> format, List<GoldenRecord> records) {
         assertThat(records).isNotEmpty();
         for (var golden : records) {
             var rewritten = format.encode(format.decode(golden.bytes()));
 
             assertThat(Trees.losses(format.name(), format.tree(golden.bytes()), format.tree(rewritten)))
-                    .as("Changes to a released format; see docs/upgrades.md")
+                    .as("Changes to a format of the %s release; see docs/upgrades.md", release)
                     .isEmpty();
             assertThat(GoldenRecord.of(format, golden.bytes())).isEqualTo(golden);
         }

@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Upgrades and changes a group of masters, under load, starting from data that the release wrote. */
+/** Upgrades and changes a group of masters, under load, starting from data that a release wrote. */
 @Tag("full")
 @Tag("upgrade")
 class MasterGroupUpgradeTest {
@@ -23,9 +24,10 @@ class MasterGroupUpgradeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
 
-    @Test
-    void shouldUpgradeThreeMastersOneAtATime() throws Exception {
-        var release = Release.installation();
+    @ParameterizedTest
+    @EnumSource
+    void shouldUpgradeThreeMastersOneAtATime(Release from) throws Exception {
+        var release = from.installation();
         var masters = addresses(3);
         var list = String.join(",", masters);
         try (var cluster = new ProcessCluster(home);
@@ -53,10 +55,12 @@ class MasterGroupUpgradeTest {
             cluster.findLeader(standbys.getFirst());
             cluster.restartMember(release, last, "--masters", list);
             cluster.findLeader(last);
-            assertThat(changeSettings(cluster, last)).contains("capability 'plugin-settings'");
-            assertThat(cluster.request(last, "DELETE", MASTERS + "/" + standbys.getFirst(), "")
-                            .body())
-                    .contains("Upgrade it first");
+            if (from == Release.FIRST) {
+                assertThat(changeSettings(cluster, last)).contains("capability 'plugin-settings'");
+                assertThat(cluster.request(last, "DELETE", MASTERS + "/" + standbys.getFirst(), "")
+                                .body())
+                        .contains("Upgrade it first");
+            }
             assertTasksSurviveAndNewOnesStart(cluster, "mixed", 3);
             load.verify();
             assertThat(cluster.get(MASTERS).findValuesAsText("state")).doesNotContain("SILENT");
@@ -70,13 +74,14 @@ class MasterGroupUpgradeTest {
         }
     }
 
-    @Test
-    void shouldGrowTheReleasesSingleMasterAndThenReplaceIt() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void shouldGrowTheReleasesSingleMasterAndThenReplaceIt(Release from) throws Exception {
         var masters = addresses(4);
         var first = masters.getFirst();
         try (var cluster = new ProcessCluster(home);
                 var load = new WriteLoad(cluster, masters)) {
-            cluster.restartMember(Release.installation(), first);
+            cluster.restartMember(from.installation(), first);
             cluster.findLeader(first);
             cluster.restartAgent(CURRENT, first);
             cluster.runInEachFramework("first");

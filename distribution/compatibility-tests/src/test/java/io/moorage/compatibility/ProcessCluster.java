@@ -141,7 +141,7 @@ final class ProcessCluster implements AutoCloseable {
         send("PUT", "/scheduler/job/" + name, "");
         Await.until(() -> {
             assertThat(pids()).hasSize(expected);
-            assertThat(runningTasks()).hasSize(expected);
+            assertThat(runningTasks()).filteredOn(id -> id.contains(name)).hasSize(3);
         });
     }
 
@@ -160,6 +160,14 @@ final class ProcessCluster implements AutoCloseable {
                 .filter(task -> task.path("state").asText().equals("TASK_RUNNING"))
                 .map(task -> task.path("id").asText())
                 .toList();
+    }
+
+    void backUp(Path file) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create("http://" + master + "/moorage/v1/backup"))
+                .POST(HttpRequest.BodyPublishers.noBody());
+        assertThat(http.send(request.build(), HttpResponse.BodyHandlers.ofFile(file))
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     Path keeperDirectory() {

@@ -30,6 +30,7 @@ final class RandomValues {
             "/data",
             "GET",
             "tcp",
+            "2",
             "10.0.0.1",
             "0123456789abcdef".repeat(2),
             "0123456789abcdef".repeat(4));
@@ -102,6 +103,7 @@ final class RandomValues {
             case "OptionalDouble" -> OptionalDouble.of(number / 2.0);
             case "Duration" -> Duration.ofMillis(number * 1500L);
             case "Instant" -> Instant.parse("2026-01-01T00:00:00.125Z").plusSeconds(number);
+            case "JsonNode", "ObjectNode" -> Trees.JSON.createObjectNode().put(pick(TEXTS), number);
             case "Path" -> Path.of("/data/" + number);
             case "byte[]" -> new byte[] {0, (byte) number};
             case "Blob" -> Blob.of(new byte[] {0, (byte) number});

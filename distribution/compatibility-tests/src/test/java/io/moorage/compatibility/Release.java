@@ -4,18 +4,50 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** The last release: its committed fixtures and its build. */
-final class Release {
-    static final Path FIXTURES = Path.of("release");
+/** A release: its committed fixtures and its build. */
+enum Release {
+    FIRST("1aebc5c1"),
+    SECOND("cb78c4f0");
 
-    private Release() {}
+    /** The fixture with the capabilities of the release's masters and agents, one per line. */
+    static final String CAPABILITIES = "capabilities";
+
+    private final String id;
+
+    Release(String id) {
+        this.id = id;
+    }
+
+    static Release of(String id) {
+        return Stream.of(values())
+                .filter(release -> release.id.equals(id))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("Add '%s' to the enum Release.".formatted(id)));
+    }
+
+    /** The releases that have drivers, secrets, volumes and the other features of {@link FeatureWorkloads}. */
+    static Stream<Release> sinceSecond() {
+        return Stream.of(values()).skip(1);
+    }
+
+    Path fixture(String name) {
+        return Path.of("releases", id, name);
+    }
+
+    List<String> capabilities() throws IOException {
+        return this == FIRST ? List.of() : Files.readAllLines(fixture(CAPABILITIES));
+    }
 
     /** The directory with the release's {@code moor.jar}; the first call builds it from the git history. */
-    static Path installation() throws IOException, InterruptedException {
-        var build =
-                new ProcessBuilder("./build-release").redirectErrorStream(true).start();
+    Path installation() throws IOException, InterruptedException {
+        var build = new ProcessBuilder("./build-release", id)
+                .redirectErrorStream(true)
+                .start();
         var output = new String(build.getInputStream().readAllBytes(), UTF_8);
         assertThat(build.waitFor()).as(output).isZero();
         return Path.of(output.lines().toList().getLast());

@@ -15,12 +15,18 @@ import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.registry.RegistryListener;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.engine.turn.SnapshotRecords;
+import io.moorage.master.DataRestore;
+import io.moorage.master.backup.BackupManifest;
 import io.moorage.master.loop.CborChangeCodec;
+import io.moorage.master.usage.history.BlockSection;
+import io.moorage.master.usage.history.UsageFiles;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
@@ -29,18 +35,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What the production code recovers from the data directories of a {@link ProcessCluster}. */
-record StoredState(DecidedImage registry, Recovery journal, List<String> keeperLog) {
-    static final Path RELEASED = Release.FIXTURES.resolve("data-directory.zip");
+record StoredState(Path home, DecidedImage registry, Recovery journal, List<String> keeperLog) {
+    static final String FILE = "data-directory.zip";
 
-    /** The entry of {@link #RELEASED} with the {@link #json} that the release itself recovered. */
+    /** The entry of {@link #FILE} with the {@link #json} that the release itself recovered. */
     static final String EXPECTED = "expected.json";
 
-    record Records(List<DurableChange> registry, List<JournalRecord> journal, List<String> keeperLog) {}
+    /** The entry with a backup, and the one with what the release itself {@linkplain #restore restored} from it. */
+    static final String BACKUP = "backup";
+
+    static final String RESTORED = "restored.json";
+
+    record Records(
+            List<DurableChange> registry,
+            List<JournalRecord> journal,
+            List<String> keeperLog,
+            Map<String, List<BlockSection>> usage) {}
+
+    record Restored(BackupManifest manifest, List<DurableChange> registry, List<String> pluginFiles) {}
 
     static StoredState open(Path home) throws Exception {
         try (var registry = new RaftRegistry(config(home));
                 var journal = Journal.open(home.resolve("agent/journal"), new Random(1)::nextLong)) {
             return new StoredState(
+                    home,
                     replay(registry),
                     journal.recovery(),
                     KeeperFormats.replay(home.resolve("agent/keeper/keeper.log")));
@@ -56,6 +74,17 @@ record StoredState(DecidedImage registry, Recovery journal, List<String> keeperL
         }
     }
 
+    /** Restores a backup below an empty directory, and returns what a master finds there. */
+    static JsonNode restore(Path backup, Path home) throws Exception {
+        var manifest = DataRestore.restore(backup, home.resolve("master"), Instant.EPOCH)
+                .backup();
+        var plugins = List.copyOf(Archives.read(home.resolve("master/plugins")).keySet());
+        try (var registry = new RaftRegistry(config(home))) {
+            return Trees.JSON.readTree(RecordCodec.json(Restored.class)
+                    .encode(new Restored(manifest, SnapshotRecords.of(replay(registry)), plugins)));
+        }
+    }
+
     SortedMap<String, Blob> entriesOf(String plugin) {
         return new TreeMap<>(Objects.requireNonNull(registry.decided().plugins().get(new PluginId(plugin)), plugin)
                 .entries());
@@ -65,7 +94,11 @@ record StoredState(DecidedImage registry, Recovery journal, List<String> keeperL
     JsonNode json() throws IOException {
         var changes = SnapshotRecords.of(registry);
         return Trees.JSON.readTree(RecordCodec.json(Records.class)
-                .encode(new Records(changes, journal.image().toRecords(), keeperLog)));
+                .encode(new Records(
+                        changes,
+                        journal.image().toRecords(),
+                        keeperLog,
+                        UsageFiles.read(home.resolve("master/usage")))));
     }
 
     private static RegistryConfig config(Path home) throws IOException {

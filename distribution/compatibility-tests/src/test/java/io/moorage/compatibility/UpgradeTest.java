@@ -7,15 +7,20 @@ import io.moorage.agent.keeper.KeeperClient;
 import io.moorage.agent.keeper.KeeperListener;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.link.Capabilities;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Replaces the processes of a running cluster, one at a time, between the release and this version. */
+/** Replaces the processes of a running cluster, one at a time, between each release and this version. */
 @Tag("full")
 @Tag("upgrade")
 class UpgradeTest {
@@ -24,9 +29,10 @@ class UpgradeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
 
-    @Test
-    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreUpgraded() throws Exception {
-        var release = Release.installation();
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreUpgraded(Release from) throws Exception {
+        var release = from.installation();
         try (var cluster = new ProcessCluster(home)) {
             start(cluster, release);
             var keeper = cluster.keeper().orElseThrow();
@@ -34,7 +40,7 @@ class UpgradeTest {
             cluster.restartMaster(CURRENT);
             assertTasksSurviveAndNewOnesStart(cluster, "new-master", 3);
             assertThat(capabilities(cluster, "/masters", "/masters/0")).containsAll(Capabilities.MASTER);
-            assertThat(capabilities(cluster, "/state", "/agents/0")).isEmpty();
+            assertThat(capabilities(cluster, "/state", "/agents/0")).isSubsetOf(from.capabilities());
 
             cluster.restartAgent(CURRENT);
             assertTasksSurviveAndNewOnesStart(cluster, "new-agent", 6);
@@ -42,7 +48,7 @@ class UpgradeTest {
             assertThat(cluster.keeper()).contains(keeper);
             try (var client =
                     KeeperClient.connect(cluster.keeperDirectory(), new IgnoredEvents(), Duration.ofMinutes(1))) {
-                assertThat(client.capabilities()).isEmpty();
+                assertThat(client.capabilities().isEmpty()).isEqualTo(from == Release.FIRST);
                 assertThat(client.list()).hasSize(9);
             }
 
@@ -52,9 +58,10 @@ class UpgradeTest {
         }
     }
 
-    @Test
-    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreRolledBack() throws Exception {
-        var release = Release.installation();
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTasksWhenTheMasterAndThenTheAgentAreRolledBack(Release from) throws Exception {
+        var release = from.installation();
         try (var cluster = new ProcessCluster(home)) {
             start(cluster, CURRENT);
 
@@ -64,6 +71,61 @@ class UpgradeTest {
             cluster.restartAgent(release);
             assertTasksSurviveAndNewOnesStart(cluster, "old-agent", 6);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.moorage.compatibility.Release#sinceSecond")
+    void shouldKeepSecretsVolumesPodsDeploymentsWorkflowsAndEngines(Release from) throws Exception {
+        var release = from.installation();
+        try (var cluster = new ProcessCluster(home)) {
+            var features = new FeatureWorkloads(cluster, home);
+            features.installAgentPlugin(release);
+            cluster.restartMaster(release);
+            cluster.restartAgent(release);
+            features.start();
+            var before = features.views();
+
+            cluster.restartMaster(CURRENT);
+            cluster.restartAgent(CURRENT);
+
+            Await.until(
+                    () -> assertThat(Trees.losses("", before, features.views())).isEmpty());
+            assertThat(features.starts()).containsExactlyInAnyOrderElementsOf(FeatureWorkloads.STARTS);
+            cluster.send("POST", "/v2/apps/shop/licensed/restart", "");
+            cluster.send("POST", "/v2/apps/shop/db/restart", "");
+            Files.createFile(home.resolve("starts.go"));
+            Await.until(() -> assertThat(features.starts().stream().skip(FeatureWorkloads.STARTS.size()))
+                    .containsExactlyInAnyOrder("licensed hunter2 seat-1", "db 2", "ship built"));
+        }
+    }
+
+    /** The bundled frameworks are ordinary plugins, so their released zips stand for those of other authors. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldRunThePluginZipsOfTheRelease(Release from) throws Exception {
+        var installation = Files.createDirectory(home.resolve("installation"));
+        Files.createSymbolicLink(installation.resolve("moor.jar"), CURRENT.resolve("moor.jar"));
+        Files.createSymbolicLink(installation.resolve("lib"), CURRENT.resolve("lib"));
+        Files.createSymbolicLink(
+                installation.resolve("plugins"), from.installation().resolve("plugins"));
+        try (var cluster = new ProcessCluster(home)) {
+            var features = new FeatureWorkloads(cluster, home);
+            if (from != Release.FIRST) {
+                features.installAgentPlugin(installation);
+            }
+
+            start(cluster, installation);
+
+            assertThat(cluster.get("/moorage/v1/plugins").toString())
+                    .contains(sha256(installation.resolve("plugins/moorage-service-0.1.0-SNAPSHOT.zip")));
+            if (from != Release.FIRST) {
+                features.start();
+            }
+        }
+    }
+
+    private static String sha256(Path file) throws Exception {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
     }
 
     private static void start(ProcessCluster cluster, Path installation) throws Exception {

@@ -18,7 +18,7 @@ class CgroupV2Test {
 
     @BeforeAll
     static void startMaster() throws Exception {
-        var release = VirtualMachine.runOnHost("../compatibility-tests/build-release");
+        var release = VirtualMachine.runOnHost("../compatibility-tests/build-release", "1aebc5c1");
         VirtualMachine.runOnHost("../archive/link-runtime.sh", "../archive/target/runtime");
         GUEST.start();
         GUEST.copy("../archive/target", "/opt", "runtime");

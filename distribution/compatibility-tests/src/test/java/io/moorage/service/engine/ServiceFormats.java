@@ -13,6 +13,7 @@ public final class ServiceFormats {
                         .withJsonExamples(),
                 Format.json("service-instance", Instance.class, StateCodec::write, StateCodec::readInstance),
                 Format.json("service-deployment", Deployment.class, StateCodec::write, StateCodec::readDeployment),
+                Format.json("service-group", Group.class, StateCodec::write, StateCodec::readGroup),
                 Format.json("service-history", AppHistory.class, StateCodec::write, StateCodec::readHistory));
     }
 }

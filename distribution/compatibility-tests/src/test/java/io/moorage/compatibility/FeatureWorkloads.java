@@ -1,0 +1,75 @@
+package io.moorage.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Workloads that use the stored features of the second release. The requests are in {@code features.json}. Each task
+ * appends a line to the file {@code starts} when it starts.
+ */
+record FeatureWorkloads(ProcessCluster cluster, Path home) {
+    static final List<String> STARTS = List.of(
+            "licensed hunter2 seat-1",
+            "db 1",
+            "pod a",
+            "pod b",
+            "canary 1",
+            "canary 2",
+            "build",
+            "test built",
+            "engine 1");
+
+    private static final List<String> VIEWS = List.of(
+            "/v2/apps",
+            "/v2/pods",
+            "/v2/groups",
+            "/v2/deployments",
+            "/v2/history/canary",
+            "/scheduler/jobs",
+            "/moorage/v1/batch/ci/results",
+            "/moorage/v1/secrets",
+            "/moorage/v1/priorities",
+            "/moorage/v1/workloads/engine/files");
+
+    /** Installs the release's own zip of the plugin {@code licenses}, with one seat. */
+    void installAgentPlugin(Path release) throws IOException {
+        var plugins = Files.createDirectories(home.resolve("agent/agent-plugins"));
+        Files.copy(release.resolve("plugins/agent/licenses.zip"), plugins.resolve("licenses.zip"));
+        Files.writeString(plugins.resolve("licenses.properties"), "file=" + home.resolve("seats"));
+        Files.writeString(home.resolve("seats"), "seat-1");
+    }
+
+    void start() throws IOException, InterruptedException {
+        for (var step : Trees.resource("features.json")) {
+            var body = step.required("body").toString().replace("$STARTS", home + "/starts");
+            cluster.send(step.required("method").asText(), step.required("path").asText(), body);
+            if (step.has("await")) {
+                Await.until(() -> assertThat(cluster.get("/v2/deployments")).isEmpty());
+            }
+        }
+        Await.until(() -> {
+            assertThat(starts()).containsExactlyInAnyOrderElementsOf(STARTS);
+            assertThat(cluster.get("/v2/deployments?embed=moorage.progress").toString())
+                    .contains("awaiting-promotion");
+        });
+    }
+
+    List<String> starts() throws IOException {
+        return Files.readAllLines(home.resolve("starts"));
+    }
+
+    /** What the API shows of the workloads. */
+    JsonNode views() throws IOException, InterruptedException {
+        ObjectNode views = Trees.JSON.createObjectNode();
+        for (var path : VIEWS) {
+            views.set(path, cluster.get(path));
+        }
+        return views;
+    }
+}
