@@ -8,6 +8,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n</pattern>
     </encoder>
   </appender>
+  <turboFilter class="io.moorage.endpoints.logging.LibraryLogFilter"/>
   <logger name="io.moorage" level="INFO"/>
   <!-- Hazelcast warns about features that are disabled on purpose, and at length about every member that joins or leaves. -->
   <logger name="com.hazelcast" level="ERROR"/>

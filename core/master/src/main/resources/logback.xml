@@ -5,6 +5,7 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{20} - %msg%n</pattern>
     </encoder>
   </appender>
+  <turboFilter class="io.moorage.endpoints.logging.LibraryLogFilter"/>
   <!-- What the libraries say at info is about themselves. -->
   <logger name="org.apache.ratis" level="WARN"/>
   <!-- It tells of itself what the registry tells in one sentence. -->

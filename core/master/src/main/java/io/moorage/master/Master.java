@@ -18,6 +18,7 @@ import io.moorage.engine.turn.Released;
 import io.moorage.master.agents.AgentEntrance;
 import io.moorage.master.agents.AgentLinks;
 import io.moorage.master.agents.Enrolment;
+import io.moorage.master.agents.ReachabilityLog;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.http.AuditLog;
 import io.moorage.master.http.BackupRoutes;
@@ -542,6 +543,8 @@ public final class Master implements AutoCloseable {
         if (!closing.compareAndSet(false, true)) {
             return false;
         }
+        // Timers and handlers still run while the parts that they use are closed.
+        vertx.exceptionHandler(error -> LOG.debug("A handler failed during shutdown.", error));
         loop.close();
         usage.recorder().ended();
         membership.handOver();
@@ -631,6 +634,7 @@ public final class Master implements AutoCloseable {
 
         @Override
         public void released(Epoch epoch, Released released) {
+            ReachabilityLog.log(released.turn());
             replication.released(epoch, released);
             plugins.released(loop.published());
             usage.recorder().released(released.turn());

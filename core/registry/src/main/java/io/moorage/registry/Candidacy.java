@@ -34,8 +34,10 @@ final class Candidacy {
 
     private final RaftServer.Division division;
     private final RaftPeerId leader;
+    private final ElectionTimeouts timeouts;
 
-    Candidacy(RaftServer.Division division, RaftPeerId leader) {
+    Candidacy(RaftServer.Division division, RaftPeerId leader, ElectionTimeouts timeouts) {
+        this.timeouts = timeouts;
         this.division = division;
         this.leader = leader;
     }
@@ -52,7 +54,7 @@ final class Candidacy {
 
     /** All followers see an exit at once. Only the one with the longest log, then the first name, starts the election. */
     void afterExit() throws IOException, InterruptedException {
-        var replies = poll(EMPTY_LOG);
+        var replies = poll(otherFollowers(), EMPTY_LOG);
         var last = lastEntry();
         boolean best = replies.entrySet().stream().allMatch(reply -> {
             int order = last.compareTo(TermIndex.valueOf(reply.getValue().getLastEntry()));
@@ -65,9 +67,18 @@ final class Candidacy {
 
     /** Starts the election if a majority has not heard from the leader either. */
     void afterSilence() throws IOException, InterruptedException {
-        var replies = poll(lastEntry());
+        var replies = poll(otherFollowers(), lastEntry());
         replies.values().removeIf(reply -> !reply.getServerReply().getSuccess());
         startWithMajority(replies::containsKey, "is not responding");
+    }
+
+    /** Whether the leader responds; if this member is the leader, whether a majority does. */
+    boolean leaderIsConnected() throws InterruptedException {
+        if (!leader.equals(division.getId())) {
+            return !poll(List.of(leader), EMPTY_LOG).isEmpty();
+        }
+        var replies = poll(otherFollowers(), EMPTY_LOG);
+        return RaftPeers.isMajority(division.getRaftConf(), id -> id.equals(leader) || replies.containsKey(id));
     }
 
     private void startWithMajority(Predicate<RaftPeerId> supports, String reason) throws IOException {
@@ -84,13 +95,14 @@ final class Candidacy {
         }
     }
 
-    private Map<RaftPeerId, RequestVoteReplyProto> poll(TermIndex last) throws InterruptedException {
+    private Map<RaftPeerId, RequestVoteReplyProto> poll(List<RaftPeerId> peers, TermIndex last)
+            throws InterruptedException {
         var replies = new ConcurrentHashMap<RaftPeerId, RequestVoteReplyProto>();
-        var calls = otherFollowers().stream()
+        var calls = peers.stream()
                 .map(peer -> Thread.startVirtualThread(
                         () -> preVote(peer, last).ifPresent(reply -> replies.put(peer, reply))))
                 .toList();
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS + timeouts.extensionMillis() / 5);
         for (var call : calls) {
             call.join(Duration.ofNanos(deadline - System.nanoTime()));
         }

@@ -1,9 +1,11 @@
 package io.moorage.registry;
 
+import io.moorage.engine.registry.PauseBackoff;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -11,16 +13,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A follower's failure detector. Ratis' own timer fires up to twice its random timeout after a failure; it remains the
- * fallback, and is set long enough for a busy machine.
+ * fallback. Silences that end, and so were no failure, extend the {@link ElectionTimeouts}.
  */
 final class LeaderMonitor implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderMonitor.class);
     private static final long TICK_MILLIS = 50;
     private static final int TICKS_PER_CONNECT = 40;
+    private static final long RETURN_POLL_MILLIS = 500;
 
     private final RaftServer.Division division;
+    private final Lease lease;
+    private final ElectionTimeouts timeouts;
 
-    LeaderMonitor(RaftServer.Division division) {
+    LeaderMonitor(RaftServer.Division division, Lease lease, ElectionTimeouts timeouts) {
+        this.lease = lease;
+        this.timeouts = timeouts;
         this.division = division;
     }
 
@@ -33,6 +40,8 @@ final class LeaderMonitor implements Runnable {
                 var leader = followed();
                 if (leader.isPresent()) {
                     monitor(leader.get());
+                } else if (division.getInfo().isLeader()) {
+                    monitorMajority();
                 }
             } catch (IOException | RuntimeException e) {
                 LOG.debug("Cannot check the leader; the election timeout still applies.", e);
@@ -52,22 +61,26 @@ final class LeaderMonitor implements Runnable {
     }
 
     private void monitor(RaftPeer leader) throws IOException, InterruptedException {
-        var candidacy = new Candidacy(division, leader.getId());
+        var candidacy = new Candidacy(division, leader.getId(), timeouts);
         var timeout = new SilenceTimeout();
         var exits = new Semaphore(0);
         var connection = new LeaderConnection(RaftPeers.member(leader), exits::release);
         try (connection) {
             boolean exited = false;
+            long silence = 0;
             for (long tick = 0; ; tick++) {
                 long before = System.nanoTime();
                 boolean justExited = exits.tryAcquire(TICK_MILLIS, TimeUnit.MILLISECONDS);
                 long delay = Math.max(0, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before) - TICK_MILLIS);
                 if (!followed().equals(Optional.of(leader))) {
+                    if (!exited && !justExited) {
+                        awaitReturn(candidacy, silence);
+                    }
                     return;
                 }
-                long silence = silenceMillis();
+                silence = observe(silence, silenceMillis());
                 exited = justExited || (exited && silence >= TICK_MILLIS);
-                if (timeout.expired(silence, delay, candidacy.rank())) {
+                if (timeout.expired(silence, timeouts.extensionMillis(), delay, candidacy.rank())) {
                     candidacy.afterSilence();
                 } else if (exited) {
                     candidacy.afterExit();
@@ -76,6 +89,45 @@ final class LeaderMonitor implements Runnable {
                 }
             }
         }
+    }
+
+    private void monitorMajority() throws InterruptedException {
+        long silence = 0;
+        while (division.getInfo().isLeader() && division.getInfo().isAlive()) {
+            silence = observe(silence, lease.majoritySilenceMillis(division));
+            Thread.sleep(TICK_MILLIS);
+        }
+        awaitReturn(new Candidacy(division, division.getId(), timeouts), silence);
+    }
+
+    private long observe(long previousMillis, long silenceMillis) {
+        if (silenceMillis < previousMillis) {
+            timeouts.silenceEnded(previousMillis);
+        }
+        return silenceMillis;
+    }
+
+    /** After a leadership has ended in silence, finds out in the background whether the election was needless. */
+    private void awaitReturn(Candidacy candidacy, long silenceMillis) {
+        if (silenceMillis < RaftSettings.ELECTION_MILLIS_MIN / 2) {
+            return;
+        }
+        long silentSince = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(silenceMillis);
+        LongSupplier total = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - silentSince);
+        Thread.startVirtualThread(() -> {
+            try {
+                while (total.getAsLong() < PauseBackoff.MILLIS_MAX
+                        && division.getInfo().isAlive()) {
+                    if (candidacy.leaderIsConnected()) {
+                        timeouts.silenceEnded(total.getAsLong());
+                        return;
+                    }
+                    Thread.sleep(RETURN_POLL_MILLIS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     /** Zero while this member is still writing what the leader sent. */

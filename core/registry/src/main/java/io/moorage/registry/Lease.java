@@ -48,6 +48,18 @@ final class Lease {
         return RaftPeers.isMajority(division.getRaftConf(), id -> id.equals(division.getId()) || grants(current, id));
     }
 
+    /** For how long this leader has had no response from a majority. Valid only while leading. */
+    long majoritySilenceMillis(RaftServer.Division division) {
+        long silence = followers(division).stream()
+                .mapToLong(follower -> follower.getLastRpcResponseTime().elapsedTimeMs())
+                .sorted()
+                .skip(Math.max(0, division.getRaftConf().getAllPeers().size() / 2 - 1))
+                .findFirst()
+                .orElse(0);
+        // Ratis backdates the first response.
+        return Math.min(silence, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - term.startNanos()));
+    }
+
     private boolean grants(Term current, RaftPeerId id) {
         var follower = current.followers().get(id);
         return follower != null

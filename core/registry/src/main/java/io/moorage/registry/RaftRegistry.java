@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
@@ -56,6 +57,7 @@ public final class RaftRegistry implements Registry {
     private final DaemonThread writer;
     private final DaemonThread speaker;
     private final Lease lease = new Lease(RaftSettings.LEASE_MILLIS);
+    private final ElectionTimeouts timeouts = new ElectionTimeouts(System::nanoTime);
     private final DiskUsage diskUsage;
 
     private final AtomicBoolean started = new AtomicBoolean();
@@ -123,6 +125,7 @@ public final class RaftRegistry implements Registry {
         if (!started.compareAndSet(false, true)) {
             throw new IllegalStateException("This registry was already started; create a new instance.");
         }
+        Thread.ofPlatform().name("registry-pause-detector").daemon().start(this::detectPauses);
         try {
             Files.createDirectories(config.dir());
             lock = DirectoryLock.take(config.dir());
@@ -196,9 +199,19 @@ public final class RaftRegistry implements Registry {
         var division = running().division();
         admin = Optional.of(new GroupAdmin(group.clusterId(), group.config().self(), division, lease));
         if (!group.config().alone()) {
-            Thread.ofPlatform().name("registry-leader-monitor").daemon().start(new LeaderMonitor(division));
+            Thread.ofPlatform()
+                    .name("registry-leader-monitor")
+                    .daemon()
+                    .start(new LeaderMonitor(division, lease, timeouts));
         }
         notifyObservers();
+    }
+
+    private void detectPauses() {
+        while (!closing.get()) {
+            timeouts.tick();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ElectionTimeouts.TICK_MILLIS));
+        }
     }
 
     private Void run(RaftGroupOnDisk group, CommittedImage image, RegistryListener listener) throws IOException {
@@ -207,6 +220,7 @@ public final class RaftRegistry implements Registry {
         var server = group.newServer(stateMachine, RaftSettings.of(group.config()), lease);
         try {
             var division = server.getDivision(group.id());
+            RatisTimeouts.install(division, timeouts);
             var voice = new Voice(group.clusterId(), listener, speaker, term -> leadsIn(division, term));
             running = new Running(group.clusterId(), server, division, voice, image, listener);
         } catch (IOException | RuntimeException e) {
@@ -332,11 +346,14 @@ public final class RaftRegistry implements Registry {
                 info.isLeader() ? silences(info.getRoleInfoProto()) : Map.of());
     }
 
-    private static Map<String, Duration> silences(RoleInfoProto role) {
+    private Map<String, Duration> silences(RoleInfoProto role) {
+        // Ratis backdates a follower's first response by the election timeout, including its extension.
+        long longest = role.getRoleElapsedTimeMs() + RaftSettings.ELECTION_MILLIS_MAX;
         return role.getLeaderInfo().getFollowerInfoList().stream()
                 .collect(Collectors.toMap(
                         follower -> follower.getId().getId().toStringUtf8(),
-                        follower -> Duration.ofMillis(follower.getLastRpcElapsedTimeMs())));
+                        follower -> Duration.ofMillis(
+                                timeouts.withoutOwnPause(Math.min(longest, follower.getLastRpcElapsedTimeMs())))));
     }
 
     private Running running() {
@@ -472,7 +489,7 @@ public final class RaftRegistry implements Registry {
         public void serverClosed() {
             if (!closing.get() && !restarting) {
                 broken(
-                        "The registry's Raft server in '%s' shut down unexpectedly: this master was removed from the cluster, was paused for at least a minute, or hit an error (see the log). Restart the master unless it was removed."
+                        "The registry's Raft server in '%s' shut down unexpectedly: this master was removed from the cluster or hit an error (see the log). Restart the master unless it was removed."
                                 .formatted(config.dir()),
                         new IllegalStateException("The Raft server shut down unexpectedly."));
             }

@@ -12,7 +12,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Every setting of Ratis that is not its default, and why. What is safe by default stays: forced writes, refusal of damage. */
 final class RaftSettings {
-    /** Below this without a word from the leader, no follower stands for election. */
+    /** No follower stands for election after a shorter silence. {@link ElectionTimeouts} extends this and the next. */
     static final long ELECTION_MILLIS_MIN = 1_000;
 
     /** A leader steps down after this long without a majority. {@link LeaderMonitor} usually replaces it sooner. */
@@ -31,6 +31,8 @@ final class RaftSettings {
     private static final long ALONE_ELECTION_MILLIS_MIN = 10;
 
     private static final long ALONE_ELECTION_MILLIS_MAX = 20;
+
+    private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
 
     private RaftSettings() {}
 
@@ -61,11 +63,10 @@ final class RaftSettings {
                 properties, millis(config.alone() ? ALONE_ELECTION_MILLIS_MIN : ELECTION_MILLIS_MIN / 2));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
                 properties, millis(config.alone() ? ALONE_ELECTION_MILLIS_MAX : ELECTION_MILLIS_MIN));
-        if (!config.alone()) {
-            // The default of 10 s leaves the cluster without a leader if the one that stepped down has the longest log.
-            // Ratis also steps down after a JVM pause of this length, so it must not be shorter.
-            RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(ELECTION_MILLIS_MAX));
-        }
+        // Ratis would step down after a JVM pause of the first length, and shut down after one of the second. A paused
+        // leader has lost its lease, and steps down when it finds that it has no majority.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
+        RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         // A new member does not respond while it loads a large snapshot.
         RaftServerConfigKeys.setStagingTimeout(properties, millis(30_000));
         // The default waits 5 s after some failures, which a restarted follower then lags behind.

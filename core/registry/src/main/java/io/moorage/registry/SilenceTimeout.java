@@ -17,15 +17,16 @@ final class SilenceTimeout {
     /**
      * Records one observation and returns whether the timeout has expired.
      *
+     * @param backoffMillis the extension that earlier pauses have caused
      * @param delayMillis how much later than scheduled this observation is
      * @param rank this member's position among the followers, from 0
      */
-    boolean expired(long silenceMillis, long delayMillis, long rank) {
+    boolean expired(long silenceMillis, long backoffMillis, long delayMillis, long rank) {
         if (silenceMillis < Math.max(previousSilenceMillis, RaftSettings.HEARTBEAT_MILLIS)) {
             extensionMillis = 0;
         }
         previousSilenceMillis = silenceMillis;
         extensionMillis += DELAY_FACTOR * delayMillis;
-        return silenceMillis >= TIMEOUT_MILLIS + rank * STAGGER_MILLIS + extensionMillis;
+        return silenceMillis >= TIMEOUT_MILLIS + rank * STAGGER_MILLIS + Math.max(backoffMillis, extensionMillis);
     }
 }

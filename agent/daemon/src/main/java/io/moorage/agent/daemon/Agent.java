@@ -145,8 +145,11 @@ public final class Agent implements AutoCloseable {
                 .setEventLoopPoolSize(2)
                 .setFileSystemOptions(
                         new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
-        closers.push(
-                () -> vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS));
+        closers.push(() -> vertx.exceptionHandler(error -> LOG.debug("A handler failed during shutdown.", error))
+                .close()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .get(10, TimeUnit.SECONDS));
         var identity = settings.identity().isEmpty()
                 ? Optional.<AgentIdentity>empty()
                 : Optional.of(new AgentIdentity(vertx, settings.identity().get(), InstantSource.system()));

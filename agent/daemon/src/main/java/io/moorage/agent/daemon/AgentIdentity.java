@@ -22,6 +22,7 @@ import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,8 @@ final class AgentIdentity {
     void secure(ClientOptionsBase options) {
         var masters = new TrustedPeers(present.authority(), Set.of(PeerRole.MASTER), clock);
         options.setSsl(true)
+                .setSslHandshakeTimeout(ConnectTimeout.MILLIS_MAX)
+                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setKeyCertOptions(KeyCertOptions.wrap(new IdentityKeys(() -> present)))
                 .setTrustOptions(TrustOptions.wrap(masters))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.3"));

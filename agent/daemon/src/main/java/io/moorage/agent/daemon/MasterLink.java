@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,6 +89,8 @@ final class MasterLink implements AutoCloseable {
     private final RecordCodec<Frame> codec = RecordCodec.cbor(Frame.class);
     private final KnownMasters masters;
     private final LeaderWatch watch;
+    private final ConnectTimeout connectTimeout = new ConnectTimeout();
+    private long checkedNanos = System.nanoTime();
     private final Duration silence;
     private final Listener listener;
     private final Vertx vertx;
@@ -152,7 +155,7 @@ final class MasterLink implements AutoCloseable {
 
     void start() {
         context.runOnContext(ignored -> {
-            vertx.setPeriodic(Math.max(10, silence.toMillis() / 20), timer -> doubtIfSilent());
+            vertx.setPeriodic(checkMillis(), timer -> doubtIfSilent());
             identity.ifPresent(held -> vertx.setPeriodic(RENEWAL_LOOK.toMillis(), timer -> renew(held)));
             dial();
         });
@@ -219,7 +222,13 @@ final class MasterLink implements AutoCloseable {
             return;
         }
         var connection = to(nextMaster());
+        long start = System.nanoTime();
         connection.socket.connect(toPath(connection.master)).onComplete(result -> {
+            if (result.succeeded() || result.cause() instanceof UpgradeRejectedException) {
+                connectTimeout.responded();
+            } else {
+                connectTimeout.failedAfter(System.nanoTime() - start);
+            }
             if (connection.id != lastLinkId) {
                 if (result.succeeded()) {
                     connection.socket.close();
@@ -239,6 +248,10 @@ final class MasterLink implements AutoCloseable {
         return master;
     }
 
+    private long checkMillis() {
+        return Math.max(10, silence.toMillis() / 20);
+    }
+
     private void dialAfter(long millis) {
         vertx.cancelTimer(dialTimer);
         dialTimer = vertx.setTimer(millis, timer -> dial());
@@ -253,12 +266,12 @@ final class MasterLink implements AutoCloseable {
         return connection;
     }
 
-    private static WebSocketConnectOptions toPath(Address master) {
+    private WebSocketConnectOptions toPath(Address master) {
         return new WebSocketConnectOptions()
                 .setHost(master.host())
                 .setPort(master.port())
                 .setURI(PATH)
-                .setTimeout(10_000);
+                .setTimeout(connectTimeout.millis());
     }
 
     private void renew(AgentIdentity held) {
@@ -454,11 +467,16 @@ final class MasterLink implements AutoCloseable {
     }
 
     private void doubtIfSilent() {
+        long now = System.nanoTime();
+        long pausedNanos = Math.max(0, now - checkedNanos - TimeUnit.MILLISECONDS.toNanos(2 * checkMillis()));
+        checkedNanos = now;
         var current = open;
         if (current == null) {
             return;
         }
-        long silentNanos = System.nanoTime() - current.heardNanos;
+        // The master is not to blame for time in which this agent was paused.
+        long silentNanos = Math.max(0, now - current.heardNanos - pausedNanos);
+        current.heardNanos = now - silentNanos;
         if (silentNanos > silence.toNanos()) {
             drop(current, "No message received from the master for %s.".formatted(silence));
         } else if (silentNanos > silence.toNanos() / DOUBT_PART

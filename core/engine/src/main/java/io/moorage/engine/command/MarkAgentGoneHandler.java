@@ -27,7 +27,8 @@ final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
         return NamedAgent.handle(view, id, "decommission", agent -> {
             var draft = new Result.Draft();
             markGone(view, draft, id, now);
-            return draft.effect(new Note("An operator marked agent '%s' gone.".formatted(id.value())))
+            return draft.effect(new Note(
+                            "An operator marked agent '%s' (%s) gone.".formatted(id.value(), agent.hostname())))
                     .build();
         });
     }

@@ -74,6 +74,7 @@ import io.moorage.engine.command.Deadline;
 import io.moorage.engine.command.DrainMoves;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -82,6 +83,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What is due when. Follows from changes; entries whose reason is gone stay until their time and are then found to be void. */
 final class Deadlines {
@@ -236,6 +238,15 @@ final class Deadlines {
 
     private void add(Instant at, Deadline deadline) {
         entries.add(new Entry(at, order++, deadline));
+    }
+
+    /** Moves the deadlines by which agents and frameworks must reconnect. */
+    void extendReturns(Duration extension) {
+        Predicate<Entry> returns = entry -> entry.deadline() instanceof Deadline.AgentReturn
+                || entry.deadline() instanceof Deadline.FrameworkReturn;
+        var moved = entries.stream().filter(returns).sorted().toList();
+        entries.removeIf(returns);
+        moved.forEach(entry -> add(entry.at().plus(extension), entry.deadline()));
     }
 
     Optional<Instant> next() {

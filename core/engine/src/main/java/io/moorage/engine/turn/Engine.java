@@ -29,6 +29,7 @@ import io.moorage.engine.preemption.StarvedRoles;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,6 +160,10 @@ final class Engine {
     /** What the state says otherwise than what cycles are decided on. */
     List<String> allocationProblems() {
         return allocation.problems(state);
+    }
+
+    void paused(Duration pause) {
+        deadlines.extendReturns(pause);
     }
 
     Optional<Turn> passTime(Instant now) {

@@ -140,6 +140,11 @@ public final class Leadership {
         return ended.isEmpty() && !full() && engine.offersDue(now);
     }
 
+    /** Gives absent agents and frameworks back the time during which this master could not have accepted them. */
+    public void paused(Duration pause) {
+        engine.paused(pause);
+    }
+
     /** Does what is due, and releases what only waited for the lease. */
     public void passTime(Instant now) {
         if (ended.isEmpty()) {

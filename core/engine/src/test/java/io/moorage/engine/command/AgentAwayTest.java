@@ -57,6 +57,22 @@ class AgentAwayTest {
     }
 
     @Test
+    void shouldNotCountAPauseOfTheMasterAgainstTheAgent() {
+        // given
+        var pause = Duration.ofMinutes(2);
+        agent.closeLink();
+
+        // when
+        scene.leadership().paused(pause);
+        scene.advance(ALMOST.plus(pause));
+
+        // then
+        assertThat(standing()).isEqualTo(Standing.ADMITTED);
+        scene.advance(Duration.ofMillis(1));
+        assertThat(standing()).isEqualTo(Standing.UNREACHABLE);
+    }
+
+    @Test
     void shouldCountFromWhenASilentAgentWasLastHeardOf() {
         // given
         framework.runs("t1", agent);

@@ -27,6 +27,9 @@ final class MemberConfig {
     static final String RINGS = "moor.changes.";
     static final String PAGES = "moor.pages";
 
+    /** For how long a starting member waits for peers that are slow to respond, before it forms a grid of its own. */
+    private static final int JOIN_SECONDS = 5;
+
     private static final Map<String, String> PROPERTIES = Map.ofEntries(
             Map.entry("hazelcast.phone.home.enabled", "false"),
             Map.entry("hazelcast.socket.bind.any", "false"),
@@ -41,8 +44,8 @@ final class MemberConfig {
             // A member that was paused or cut off rejoins within seconds; the defaults are minutes.
             Map.entry("hazelcast.merge.first.run.delay.seconds", "2"),
             Map.entry("hazelcast.merge.next.run.delay.seconds", "2"),
-            Map.entry("hazelcast.max.join.seconds", "20"),
-            Map.entry("hazelcast.mastership.claim.timeout.seconds", "10"),
+            Map.entry("hazelcast.max.join.seconds", "60"),
+            Map.entry("hazelcast.mastership.claim.timeout.seconds", "30"),
             Map.entry("hazelcast.invocation.retry.pause.millis", "100"),
             // A partition rejects writes while it migrates, by default for five minutes if the request is lost.
             Map.entry("hazelcast.partition.migration.timeout", "15"),
@@ -94,7 +97,9 @@ final class MemberConfig {
         var endpoint = (ServerSocketEndpointConfig)
                 Objects.requireNonNull(network.getEndpointConfigs().get(EndpointQualifier.MEMBER));
         endpoint.setPublicAddress(TransportNetworking.addressOf(transport.self()));
-        network.getJoin().getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(1);
+        network.getJoin().getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(JOIN_SECONDS);
+        // Only a fallback for HeartbeatTimeout.
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", "60");
         return config;
     }
 

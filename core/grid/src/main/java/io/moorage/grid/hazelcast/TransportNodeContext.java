@@ -13,6 +13,10 @@ import com.hazelcast.internal.server.tcp.TcpServerContext;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Makes a member find, reach and admit its peers through a {@link GridTransport}. The community edition has no public
@@ -20,6 +24,7 @@ import java.util.Collection;
  */
 final class TransportNodeContext extends DefaultNodeContext {
     private final GridTransport transport;
+    private final HeartbeatTimeout timeout = new HeartbeatTimeout(System::nanoTime);
 
     TransportNodeContext(GridTransport transport) {
         this.transport = transport;
@@ -28,6 +33,30 @@ final class TransportNodeContext extends DefaultNodeContext {
     @Override
     public Joiner createJoiner(Node node) {
         return new TcpIpJoiner(node) {
+            private final AtomicBoolean monitoring = new AtomicBoolean();
+            private volatile long searchedNanos = System.nanoTime();
+
+            @Override
+            public void doJoin() {
+                if (monitoring.compareAndSet(false, true)) {
+                    long period = HeartbeatTimeout.CHECK_MILLIS;
+                    var unused = node.nodeEngine
+                            .getExecutionService()
+                            .scheduleWithRepetition(
+                                    () -> removeSilentMembers(node), period, period, TimeUnit.MILLISECONDS);
+                }
+                super.doJoin();
+            }
+
+            // A merge is expensive, so a starved member looks for one less often.
+            @Override
+            public void searchForOtherClusters() {
+                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - searchedNanos) >= timeout.extensionMillis()) {
+                    super.searchForOtherClusters();
+                    searchedNanos = System.nanoTime();
+                }
+            }
+
             @Override
             protected Collection<String> getMembers() {
                 return transport.peers().stream()
@@ -35,6 +64,19 @@ final class TransportNodeContext extends DefaultNodeContext {
                         .toList();
             }
         };
+    }
+
+    private void removeSilentMembers(Node node) {
+        var cluster = node.getClusterService();
+        var others = cluster.getMembers().stream()
+                .filter(member -> !member.localMember())
+                .collect(Collectors.toMap(member -> member.getAddress().toString(), member -> member));
+        var heartbeats = new HashMap<String, Long>();
+        others.forEach((address, member) ->
+                heartbeats.put(address, cluster.getClusterHeartbeatManager().getLastHeartbeatTime(member)));
+        for (var address : timeout.expired(heartbeats)) {
+            cluster.suspectMember(others.get(address), "No heartbeat.", true);
+        }
     }
 
     @Override

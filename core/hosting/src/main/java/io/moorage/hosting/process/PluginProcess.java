@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * stopped, and the master goes on without it.
  */
 public final class PluginProcess implements AutoCloseable {
+    private static final int SILENT_CHECKS_MAX = 5;
+
     static final Duration PAUSE_MIN = Duration.ofMillis(100);
     static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
@@ -205,12 +207,16 @@ public final class PluginProcess implements AutoCloseable {
 
     private void watch() {
         long lostNanos = 0;
+        int silentChecks = 0;
         try {
             while (!ending.await(1, TimeUnit.SECONDS)) {
                 var connection = current;
                 if (connection == null || connection.lost().isEmpty()) {
                     lostNanos = 0;
-                    if (connection != null && connection.silentFor(HostProtocol.SILENCE_MAX)) {
+                    // After a pause of this process, the master's messages may still be waiting to be read.
+                    silentChecks =
+                            connection != null && connection.silentFor(HostProtocol.SILENCE_MAX) ? silentChecks + 1 : 0;
+                    if (connection != null && silentChecks > SILENT_CHECKS_MAX) {
                         connection.drop("No message from the master for %s.".formatted(HostProtocol.SILENCE_MAX));
                     }
                 } else if (lostNanos == 0) {

@@ -52,7 +52,9 @@ public final class GridTunnels implements GridTransport {
     private static final Logger LOG = LoggerFactory.getLogger(GridTunnels.class);
     private static final String PROTOCOL = "moorage-grid";
     private static final int TICKET_BYTES = 36;
-    private static final int TIMEOUT_MILLIS = 3_000;
+
+    /** Allows for a TLS handshake between starved hosts. */
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     /** A starting member binds its port long before it accepts connections. */
     private static final int INCOMING_TICKET_MILLIS = 60_000;

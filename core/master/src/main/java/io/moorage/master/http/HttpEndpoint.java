@@ -24,7 +24,7 @@ public final class HttpEndpoint {
     static final int HEADER_BYTES_MAX = 16 * 1024;
     static final int LINE_BYTES_MAX = 8 * 1024;
     static final int IDLE_SECONDS = 180;
-    private static final int BIND_SECONDS = 10;
+    private static final int BIND_SECONDS = 300;
     /** Servers with the same ID share a free port, which those with port 0 do not. */
     private static final AtomicInteger ANY_PORT = new AtomicInteger();
 

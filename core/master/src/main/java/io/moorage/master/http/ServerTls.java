@@ -51,6 +51,8 @@ final class ServerTls {
         // Netty's TLS initialization takes half a second, which would block an event loop at the first connection.
         SslContextBuilder.forServer(keys).build();
         options.setSsl(true)
+                // The default of 10 s is too short for a cold JVM on a slow host.
+                .setSslHandshakeTimeout(HttpEndpoint.IDLE_SECONDS)
                 .setUseAlpn(false) // WebSockets need HTTP/1.1.
                 .setKeyCertOptions(KeyCertOptions.wrap(keys))
                 .setTrustOptions(

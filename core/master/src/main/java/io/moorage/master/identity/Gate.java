@@ -18,6 +18,7 @@ import java.util.function.Function;
  */
 public final class Gate {
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> METRICS = Set.of("/metrics", "/metrics/snapshot");
     private static final String ADMITTED = "identity.admitted";
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -196,7 +197,10 @@ public final class Gate {
             entrance.let(Caller.ANYBODY);
             return;
         }
-        switch (proofs.of(context.request().getHeader(HttpHeaders.AUTHORIZATION))) {
+        var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
+        switch (METRICS.contains(context.normalizedPath())
+                ? proofs.ofScraper(authorization)
+                : proofs.of(authorization)) {
             case Proofs.Found.Known known -> entrance.let(known.caller());
             case Proofs.Found.Nobody nobody -> refuse(context, realm);
             case Proofs.Found.Unsettled unsettled -> {

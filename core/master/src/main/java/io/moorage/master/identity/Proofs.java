@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -25,7 +26,7 @@ final class Proofs {
         record Nobody() implements Found {}
 
         /** The token is one of ours, and this master does not know yet whether it was revoked. */
-        record Unsettled() implements Found {}
+        record Unsettled(String tokenId) implements Found {}
     }
 
     Proofs(Credentials credentials, Tokens tokens, MasterLoop loop, InstantSource clock) {
@@ -86,12 +87,28 @@ final class Proofs {
     private Found issued(String id) {
         var published = loop.readable();
         if (!published.leads()) {
-            return new Found.Unsettled();
+            return new Found.Unsettled(id);
         }
-        return Optional.ofNullable(published.state().decided().tokens().get(id))
+        return known(published.state().decided(), id).orElseGet(Found.Nobody::new);
+    }
+
+    /**
+     * As {@link #of}, but a standby without a current copy looks the token up in its registry. That may lack a recent
+     * revocation, so this is only for metrics, which are needed most when the master is cut off.
+     */
+    Found ofScraper(@Nullable String authorization) {
+        var found = of(authorization);
+        return found instanceof Found.Unsettled unsettled
+                ? loop.committed()
+                        .flatMap(decided -> known(decided, unsettled.tokenId()))
+                        .orElse(found)
+                : found;
+    }
+
+    private Optional<Found> known(Decided decided, String id) {
+        return Optional.ofNullable(decided.tokens().get(id))
                 .filter(token -> token.expiresAt().isAfter(clock.instant()))
-                .<Found>map(token -> new Found.Known(Caller.of(token)))
-                .orElseGet(Found.Nobody::new);
+                .map(token -> new Found.Known(Caller.of(token)));
     }
 
     /** Whether the token of that id still lets in; while nobody leads here it does. */

@@ -9,6 +9,7 @@ import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.registry.RegistryListener;
+import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.ChangeCodec;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.engine.turn.InheritedState;
@@ -66,6 +67,7 @@ public final class MasterLoop implements AutoCloseable {
     private @Nullable Leadership leadership;
     private long leaderships;
     private long appendedAt;
+    private long passedNanos = System.nanoTime();
     /** By a clock that is never set. */
     private long offersMadeNanos = System.nanoTime() - OFFERS_EVERY_MAX.toNanos();
 
@@ -125,6 +127,11 @@ public final class MasterLoop implements AutoCloseable {
     public Published readable() {
         var own = published;
         return own.leads() ? own : standby.current();
+    }
+
+    /** The registry's committed state, which on a standby may lag; empty until the registry has caught up once. */
+    public Optional<Decided> committed() {
+        return registry.caughtUp() ? Optional.of(image.decided()) : Optional.empty();
     }
 
     public StandbyState standby() {
@@ -332,7 +339,12 @@ public final class MasterLoop implements AutoCloseable {
     private void passTime() {
         var now = clock.instant();
         var leading = leadership;
+        var pause = Duration.ofNanos(System.nanoTime() - passedNanos).minus(WAIT_MAX);
+        passedNanos = System.nanoTime();
         if (leading != null) {
+            if (pause.compareTo(WAIT_MAX) > 0) {
+                leading.paused(pause);
+            }
             leading.passTime(now);
             var since = sinceOffers();
             boolean convenient = mailbox.isIdle() && (leading.offersWanted() || since.compareTo(OFFERS_APART) >= 0);

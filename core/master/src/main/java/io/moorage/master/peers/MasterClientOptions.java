@@ -17,12 +17,16 @@ import org.slf4j.LoggerFactory;
 public final class MasterClientOptions {
     private static final Logger LOG = LoggerFactory.getLogger(MasterClientOptions.class);
 
+    /** Allows for a cold JVM on a slow host. Requests have their own timeouts. */
+    private static final long HANDSHAKE_SECONDS = 60;
+
     private MasterClientOptions() {}
 
     /** Mutual TLS if the cluster has a secret, plain HTTP otherwise. */
     public static HttpClientOptions of(Optional<MasterTrust> trust) {
         var options = new HttpClientOptions();
         trust.ifPresent(held -> options.setSsl(true)
+                .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
                 .setVerifyHost(false) // The role in the certificate identifies a master, not its hostname.
                 .setKeyCertOptions(KeyCertOptions.wrap(held.keys()))
                 .setTrustOptions(TrustOptions.wrap(held.trusting(PeerRole.MASTER)))

@@ -1,17 +1,36 @@
 package io.moorage.master.plugins;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Samples the CPU use of a plugin's thread or child process for its {@link PluginClock}. Not thread-safe. */
+/** Samples the CPU use of a plugin's thread or child process for its {@link PluginClock}. Used by one thread at a time. */
 final class ActivitySampler {
+    /** A thread that waits for a lock is as active as its owner, who may wait for another lock. */
+    private static final int LOCK_OWNERS_MAX = 8;
+
     private final Thread thread;
+    private volatile Optional<Path> procDirectory = Optional.empty();
     private long sampledAt = System.nanoTime();
     private long cpuNanos;
+    private long classes;
 
     ActivitySampler(Thread thread) {
         this.thread = thread;
+    }
+
+    /** Must be called on the plugin's thread, because only that thread can find its ID in the kernel. */
+    void attach() {
+        try {
+            procDirectory = Optional.of(Path.of("/proc/thread-self").toRealPath());
+        } catch (IOException notLinux) {
+            procDirectory = Optional.empty();
+        }
     }
 
     /** Samples the child process if there is one, otherwise the thread. */
@@ -19,10 +38,14 @@ final class ActivitySampler {
         long now = System.nanoTime();
         long cpu = childPid.map(ActivitySampler::processCpuNanos)
                 .orElseGet(() -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()));
+        long loaded = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+        boolean runnable =
+                childPid.map(pid -> cpu > cpuNanos || hasRunnableThread(pid)).orElseGet(this::isRunnable);
         var sample = new PluginClock.Sample(
-                now - sampledAt, cpu - cpuNanos, childPid.isPresent() ? cpu > cpuNanos : isRunnable());
+                now - sampledAt, cpu - cpuNanos, runnable, childPid.isEmpty() && loaded > classes);
         sampledAt = now;
         cpuNanos = cpu;
+        classes = loaded;
         return sample;
     }
 
@@ -36,11 +59,37 @@ final class ActivitySampler {
     private boolean isRunnable() {
         var threads = ManagementFactory.getThreadMXBean();
         var info = threads.getThreadInfo(thread.threadId());
-        if (info != null && info.getLockOwnerId() > 0) {
+        boolean own = true;
+        for (int i = 0; i < LOCK_OWNERS_MAX && info != null && info.getLockOwnerId() > 0; i++) {
             // For example, another plugin is loading the same class.
             info = threads.getThreadInfo(info.getLockOwnerId());
+            own = false;
+        }
+        if (info == null || info.getThreadState() != Thread.State.RUNNABLE) {
+            return procDirectory.filter(ActivitySampler::isRunnable).isPresent();
         }
         // Java also reports a thread that is blocked on a socket as runnable.
-        return info != null && info.getThreadState() == Thread.State.RUNNABLE && !info.isInNative();
+        return !own
+                || !info.isInNative()
+                || procDirectory.filter(ActivitySampler::isRunnable).isPresent();
+    }
+
+    private static boolean hasRunnableThread(long pid) {
+        try (var threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.anyMatch(ActivitySampler::isRunnable);
+        } catch (IOException | UncheckedIOException exited) {
+            return false;
+        }
+    }
+
+    /** Whether the kernel has the thread running, waiting for a CPU or waiting for a disk. See proc_pid_stat(5). */
+    private static boolean isRunnable(Path thread) {
+        try {
+            var stat = Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1);
+            int state = stat.lastIndexOf(')') + 2;
+            return stat.startsWith("R", state) || stat.startsWith("D", state);
+        } catch (IOException exited) {
+            return false;
+        }
     }
 }

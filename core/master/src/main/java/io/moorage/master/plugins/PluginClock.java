@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * The clock for a plugin's deadlines. It counts the time that the plugin computes or blocks, and discounts time lost
- * to a busy host, garbage collection or a suspended process. The watchdog advances it; any thread may read it.
+ * to a busy host, garbage collection, class loading or a suspended process. The watchdog advances it; any thread may read it.
  */
 final class PluginClock {
     /** A longer gap between two samples means that the watchdog could not run either. */
@@ -12,7 +12,7 @@ final class PluginClock {
             Duration.ofMillis(PluginHost.WATCH_MILLIS + 50).toNanos();
 
     /** A thread that is deadlocked in class initialization looks runnable, so the clock never stops entirely. */
-    private static final int SLOWDOWN_MAX = 24;
+    private static final int SLOWDOWN_MAX = 60;
 
     /** Loading and listing take longer with more state. Each such amount adds the length of a deadline to it. */
     private static final long STATE_BYTES_PER_DEADLINE = 16L * 1024 * 1024;
@@ -23,12 +23,14 @@ final class PluginClock {
      * A plugin's activity since the previous sample.
      *
      * @param runnable whether it is using or waiting for a CPU
+     * @param loading whether classes were loaded, which on a slow CPU makes a first callback take many seconds
      */
-    record Sample(long elapsedNanos, long cpuNanos, boolean runnable) {}
+    record Sample(long elapsedNanos, long cpuNanos, boolean runnable, boolean loading) {}
 
     synchronized void advance(Sample sample, long stateBytes) {
         long elapsed = Math.min(sample.elapsedNanos(), GAP_NANOS_MAX);
-        long charged = sample.runnable() ? Math.clamp(sample.cpuNanos(), elapsed / SLOWDOWN_MAX, elapsed) : elapsed;
+        long computed = sample.loading() ? 0 : sample.cpuNanos();
+        long charged = sample.runnable() ? Math.clamp(computed, elapsed / SLOWDOWN_MAX, elapsed) : elapsed;
         nanos += charged / (1 + stateBytes / STATE_BYTES_PER_DEADLINE);
     }
 

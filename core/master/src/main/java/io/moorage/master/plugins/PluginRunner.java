@@ -74,6 +74,7 @@ final class PluginRunner {
     // ---- on the plugin's thread
 
     private void run() {
+        sampler.attach();
         try {
             if (open()) {
                 var item = work.take();

@@ -21,7 +21,7 @@ public final class AgentHttp implements AutoCloseable {
     private static final int HEADER_BYTES_MAX = 16 * 1024;
     private static final int LINE_BYTES_MAX = 8 * 1024;
     private static final int IDLE_SECONDS = 180;
-    private static final int BIND_SECONDS = 30;
+    private static final int BIND_SECONDS = 300;
     private static final int MISDIRECTED = 421; // RFC 9110, section 15.5.20
 
     private final HttpServer server;

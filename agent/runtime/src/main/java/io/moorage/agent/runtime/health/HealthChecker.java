@@ -122,10 +122,13 @@ public final class HealthChecker implements AutoCloseable {
             return;
         }
         try {
-            var result = watch.probe(commands);
+            var result =
+                    new PauseTolerantProbe(timer, System::nanoTime).run(watch.timeout(), () -> watch.probe(commands));
             if (wanted(watch)) {
                 report(watch, result);
             }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("A health check was skipped because the agent is shutting down.");
         } catch (RuntimeException e) {
             LOG.error(
                     "Internal error in a health check of container '{}'. This is a bug.",

@@ -51,6 +51,10 @@ final class Watch {
         return schedule.delay();
     }
 
+    Duration timeout() {
+        return schedule.timeout();
+    }
+
     Duration interval() {
         return schedule.interval();
     }
