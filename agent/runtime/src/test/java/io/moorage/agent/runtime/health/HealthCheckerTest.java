@@ -356,7 +356,7 @@ class HealthCheckerTest {
     void shouldKeepTheResponseFromTheAgentsAddressWhateverListensOnLoopback() throws Exception {
         // given
         try (var task = new ServerSocket(0, 50, InetAddress.getByName(AGENT_IP));
-                var other = new ServerSocket(task.getLocalPort(), 50, InetAddress.getByName("127.0.0.1"))) {
+                var other = new ServerSocket(task.getLocalPort(), 50, InetAddress.getLoopbackAddress())) {
             task.setSoTimeout(60_000);
 
             // when
