@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.host.StallTimeouts;
 import io.moorage.agent.daemon.SandboxLimits;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.api.FaultDomain;
@@ -104,6 +105,18 @@ final class AgentOptions {
                     "limit tasks to their requested CPUs, even when the host has idle CPUs (default: ${DEFAULT-VALUE})")
     private boolean capCpus;
 
+    @Option(
+            names = "--pull-stall-timeout",
+            paramLabel = "SECONDS",
+            description = "fail an image pull that makes no progress for this long (default: ${DEFAULT-VALUE})")
+    private long pullStall = StallTimeouts.DEFAULT.pull().toSeconds();
+
+    @Option(
+            names = "--fetcher-stall-timeout",
+            paramLabel = "SECONDS",
+            description = "fail a download that receives nothing for this long (default: ${DEFAULT-VALUE})")
+    private long fetchStall = StallTimeouts.DEFAULT.fetch().toSeconds();
+
     @Mixin
     private ExecutorOptions executors = new ExecutorOptions();
 
@@ -127,9 +140,19 @@ final class AgentOptions {
                 authenticate,
                 retention(),
                 executors.timeouts(),
+                stalls(),
                 switchUser,
                 capCpus,
                 pluginSettings);
+    }
+
+    private StallTimeouts stalls() {
+        try {
+            return new StallTimeouts(Duration.ofSeconds(pullStall), Duration.ofSeconds(fetchStall));
+        } catch (IllegalArgumentException e) {
+            throw FailedException.usage(
+                    "Invalid stall timeout.", String.valueOf(e.getMessage()), "Example: --pull-stall-timeout 600");
+        }
     }
 
     private SandboxRetention retention() {

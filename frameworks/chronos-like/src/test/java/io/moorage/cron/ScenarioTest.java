@@ -187,6 +187,25 @@ class ScenarioTest extends CronScenario {
     }
 
     @Test
+    void shouldWaitForAnAttemptAsLongAsItReportsProgress() {
+        // given
+        create("a", "'schedule':'R1//P1D'");
+        host.offer();
+        var task = host.live().getFirst();
+
+        // when
+        for (int minute = 0; minute < 12; minute++) {
+            host.update(task.info().taskId(), TaskState.TASK_STARTING);
+            host.advance(MINUTE);
+        }
+
+        // then
+        assertThat(task.killWanted()).isFalse();
+        host.advance(Duration.ofMinutes(4));
+        assertThat(task.killWanted()).isTrue();
+    }
+
+    @Test
     void shouldRunNothingWhileDisabledAndTellWhatThatCost() {
         // given
         create("a", EVERY_MINUTE + ",'disabled':true");

@@ -46,8 +46,9 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
     }
 
     @Override
-    public void progressed(Turn turn, String message) {
-        if (task.state() == TaskState.TASK_STAGING) {
+    public void progressed(Turn turn, String message, boolean repeated) {
+        if (task.state() == TaskState.TASK_STAGING
+                || (repeated && task.state() == TaskState.TASK_STARTING && task.pending().isEmpty())) {
             report(turn, Statuses.starting(turn, task, message));
         }
     }

@@ -42,6 +42,16 @@ record DeclaredExecutor(HeldExecutor held, ExecutorTasks connections, Session se
         return new JournalRecord.ExecutorHeld(held.killBy(deadline));
     }
 
+    /** As in Mesos, tasks stage until their executor reports them, unless its image or files take long to arrive. */
+    @Override
+    public void progressed(Turn turn, String message, boolean repeated) {
+        if (repeated && !held.subscribed()) {
+            tasks(turn).stream()
+                    .filter(task -> task.pending().isEmpty())
+                    .forEach(task -> connections.starting(turn, task, message));
+        }
+    }
+
     @Override
     public void started(Turn turn, ContainerEvent.Started started) {
         turn.journal(new JournalRecord.ExecutorHeld(held.started(started.pid(), started.ip())));
@@ -51,6 +61,10 @@ record DeclaredExecutor(HeldExecutor held, ExecutorTasks connections, Session se
     @Override
     public void requestStop(Turn turn) {
         connections.send(turn, held, new ExecutorEvent.Shutdown());
+        if (hasProcess() && held.pid() == 0 && !held.subscribed()) {
+            // The signal cancels the launch.
+            turn.order(new AgentOutput.Signal(held.containerId(), SignalNames.SIGKILL));
+        }
     }
 
     @Override

@@ -29,8 +29,12 @@ sealed interface Executor permits CommandExecutor, DeclaredExecutor {
     /** Returns the record that sets {@link #killDeadline}. */
     JournalRecord stopping(Instant deadline);
 
-    /** Reports a step of a slow launch. */
-    default void progressed(Turn turn, String message) {}
+    /**
+     * Reports a step of a slow launch.
+     *
+     * @param repeated whether the launch has continued for a while since the last report
+     */
+    void progressed(Turn turn, String message, boolean repeated);
 
     /** Records that the container is running, after its launch or an agent restart. */
     void started(Turn turn, ContainerEvent.Started started);

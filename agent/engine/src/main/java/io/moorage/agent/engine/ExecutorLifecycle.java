@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import java.time.Instant;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskState;
@@ -19,6 +20,9 @@ import java.util.Optional;
 final class ExecutorLifecycle {
     static final Duration SIGKILL_AGAIN = Duration.ofSeconds(10);
 
+    /** A launch that makes progress repeats TASK_STARTING this often, so that its framework keeps waiting. */
+    static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
+
     private final AgentConfig config;
     private final Timers timers;
     private final Streams streams;
@@ -27,6 +31,8 @@ final class ExecutorLifecycle {
 
     /** Why containers are being destroyed. Not journalled, so that a kill for disk usage needs no disk space. */
     private final Map<ContainerId, Termination.Violation> violations = new HashMap<>();
+
+    private final Map<ContainerId, Instant> progressReported = new HashMap<>();
 
     ExecutorLifecycle(AgentConfig config, Timers timers, Streams streams, Session session, ExecutorTasks connections) {
         this.config = config;
@@ -65,7 +71,7 @@ final class ExecutorLifecycle {
         var executor = find(turn, id);
         switch (event) {
             case ContainerEvent.Progress progress ->
-                executor.ifPresent(known -> known.progressed(turn, progress.message()));
+                executor.ifPresent(known -> known.progressed(turn, progress.message(), progressDue(turn, id)));
             case ContainerEvent.Started started ->
                 executor.ifPresentOrElse(
                         known -> known.started(turn, started),
@@ -79,6 +85,15 @@ final class ExecutorLifecycle {
             case ContainerEvent.Failed failed ->
                 terminated(turn, id, new ExitStatus.Unknown(), failed.sentence(), false);
         }
+    }
+
+    private boolean progressDue(Turn turn, ContainerId id) {
+        var last = progressReported.computeIfAbsent(id, unused -> turn.now());
+        boolean due = Duration.between(last, turn.now()).abs().compareTo(PROGRESS_INTERVAL) >= 0;
+        if (due) {
+            progressReported.put(id, turn.now());
+        }
+        return due;
     }
 
     /** Asks an executor to exit within {@code gracePeriod}, or its default. Asking again can only shorten the time. */
@@ -130,6 +145,7 @@ final class ExecutorLifecycle {
         var task = turn.image().containers().get(id);
         var termination = new Termination(exit, message, started, Optional.ofNullable(violations.remove(id)));
         timers.cancel(new Timers.Sigkill(id));
+        progressReported.remove(id);
         find(turn, id).ifPresent(executor -> executor.terminated(turn, termination));
         turn.order(new AgentOutput.Remove(id));
         if (task != null) {

@@ -180,6 +180,11 @@ final class ExecutorTasks {
         }
     }
 
+    /** Reports progress for a task that waits for its executor. The task stays queued. */
+    void starting(Turn turn, HeldTask held, String message) {
+        streams.queue(turn, session, held, Statuses.starting(turn, held, message));
+    }
+
     void orphan(Turn turn, HeldTask held, StatusReason reason, String message) {
         store(turn, held, Statuses.orphaned(turn, held, reason, message));
     }

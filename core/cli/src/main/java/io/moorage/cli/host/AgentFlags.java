@@ -32,6 +32,7 @@ public record AgentFlags(
         boolean authenticate,
         SandboxRetention retention,
         ExecutorTimeouts executors,
+        StallTimeouts stalls,
         boolean switchUser,
         boolean capCpus,
         Map<PluginId, Map<String, String>> pluginSettings) {
@@ -54,6 +55,7 @@ public record AgentFlags(
                 authenticate,
                 retention,
                 executors,
+                stalls,
                 switchUser,
                 capCpus,
                 pluginSettings);

@@ -37,8 +37,6 @@ import java.util.TreeMap;
 final class AgentPart {
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** Mesos' own --fetcher_stall_timeout. */
-    private static final Duration FETCH_STALL_MAX = Duration.ofMinutes(1);
 
     private AgentPart() {}
 
@@ -79,7 +77,7 @@ final class AgentPart {
                 flags.retention(),
                 flags.executors());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
-        var fetcher = new Fetcher(FETCH_STALL_MAX);
+        var fetcher = new Fetcher(flags.stalls().fetch());
         var extensions = new AgentExtensions(data);
         var plugins = new PluginIsolation(extensions, users);
         var secrets = new TaskSecrets(data, users);
@@ -87,7 +85,7 @@ final class AgentPart {
                 flags.runtime() == RuntimeChoice.docker
                         ? Optional.empty()
                         : Optional.of(CgroupIsolator.detect(isolation(data), data.resolve("keeper"))),
-                DockerPart.runtime(flags.runtime(), data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets),
+                DockerPart.runtime(flags, data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets),
                 extensions,
                 plugins);
         try {

@@ -32,12 +32,13 @@ final class DockerPart {
 
     /** Returns the runtime, unless --runtime disables it. */
     static Optional<DockerDiscovery> runtime(
-            RuntimeChoice choice, Path data, String ip, Isolator plugins, TaskSecrets secrets) {
+            AgentFlags flags, Path data, String ip, Isolator plugins, TaskSecrets secrets) {
+        var choice = flags.runtime();
         if (choice == RuntimeChoice.process) {
             return Optional.empty();
         }
         var docker = new DockerDiscovery(
-                () -> probe(choice, data), () -> start(data, ip, plugins, secrets), usedBefore(data));
+                () -> probe(choice, data), () -> start(data, ip, flags.stalls().pull(), plugins, secrets), usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
             throw FailedException.refused(
@@ -60,8 +61,8 @@ final class DockerPart {
                                 .formatted(SOCKET));
     }
 
-    private static DockerContainerizer start(Path data, String ip, Isolator plugins, TaskSecrets secrets) {
-        var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip);
+    private static DockerContainerizer start(Path data, String ip, Duration pullStall, Isolator plugins, TaskSecrets secrets) {
+        var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip, pullStall);
         return new DockerContainerizer(
                 config, List.of(new PortsIsolator(), secrets.addVariables(plugins)), secrets::pullConfig);
     }

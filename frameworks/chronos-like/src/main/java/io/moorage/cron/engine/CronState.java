@@ -60,6 +60,9 @@ public final class CronState {
     private final Alarms<JobName> lateness = new Alarms<>();
     private Set<JobName> touchedJobs = new LinkedHashSet<>();
     private Set<TaskId> touchedInstances = new LinkedHashSet<>();
+    /** When attempts last reported TASK_STARTING. Not stored: after a restart, reconciliation reports it again. */
+    private final Map<TaskId, Instant> progress = new HashMap<>();
+
     private int runCount;
     private Instant restoredAt = Instant.MIN;
     private final Deque<Run> outdatedRuns = new ArrayDeque<>();
@@ -297,6 +300,7 @@ public final class CronState {
 
     void remove(Instance instance) {
         instances.remove(instance);
+        progress.remove(instance.taskId());
         backfills.remove(instance.run());
         requeue(instance.run().job());
         touchedInstances.add(instance.taskId());
@@ -326,6 +330,14 @@ public final class CronState {
         var taken = touchedInstances;
         touchedInstances = new LinkedHashSet<>();
         return taken;
+    }
+
+    void progressed(Instance instance, Instant now) {
+        progress.put(instance.taskId(), now);
+    }
+
+    Instant lastProgress(Instance instance) {
+        return progress.getOrDefault(instance.taskId(), instance.stagedAt());
     }
 
     void touch(Instance instance) {

@@ -17,6 +17,9 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     @Override
     public void reached(Turn turn, Instance instance, TaskStatus status) {
+        if (status.state() == TaskState.TASK_STARTING) {
+            state.progressed(instance, turn.now());
+        }
         state.put(
                 status.state() == TaskState.TASK_RUNNING
                         ? instance.startedAt(status.timestamp())

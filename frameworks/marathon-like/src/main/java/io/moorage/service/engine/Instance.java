@@ -180,10 +180,12 @@ public record Instance(
     Instance withContainer(TaskStatus status) {
         var changed = details.withStatus(taskIds().indexOf(status.taskId()), status);
         boolean runs = changed.live().allMatch(container -> container.state() == TaskState.TASK_RUNNING);
+        boolean stages = changed.live().anyMatch(container -> container.state() == TaskState.TASK_STAGING);
+        var waiting = stages ? Condition.STAGING : Condition.STARTING;
         return status.state().terminal() && status.state() != TaskState.TASK_FINISHED
                 ? withDetails(changed)
                 : withDetails(changed)
-                        .reached(runs ? Condition.RUNNING : Condition.STAGING, status.timestamp(), changed.healthy());
+                        .reached(runs ? Condition.RUNNING : waiting, status.timestamp(), changed.healthy());
     }
 
     Instance withIp(String ip) {

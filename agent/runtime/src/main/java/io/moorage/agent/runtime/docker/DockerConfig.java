@@ -16,7 +16,7 @@ import java.util.Set;
  * @param startsMax containers that are created and started at once
  * @param callDeadline for one answer of the engine
  * @param engineDeadline how long a launch waits for an engine that does not answer
- * @param pullDeadline for one image
+ * @param pullStallTimeout how long a pull may make no progress
  * @param logBytesMax of one file of the engine's own log of a container
  * @param logFilesMax how many of those the engine keeps
  * @param pidsMax processes and threads of one container; absent for no bound
@@ -30,11 +30,13 @@ public record DockerConfig(
         int startsMax,
         Duration callDeadline,
         Duration engineDeadline,
-        Duration pullDeadline,
+        Duration pullStallTimeout,
         long logBytesMax,
         int logFilesMax,
         OptionalLong pidsMax,
         Set<String> hostVariables) {
+    public static final Duration PULL_STALL_TIMEOUT = Duration.ofMinutes(5);
+
     private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
 
     public DockerConfig {
@@ -55,6 +57,11 @@ public record DockerConfig(
 
     /** With the engine of this host. */
     public static DockerConfig of(String owner, Path stateDirectory, String ip) {
+        return of(owner, stateDirectory, ip, PULL_STALL_TIMEOUT);
+    }
+
+    /** With the engine of this host, and another timeout for pulls. */
+    public static DockerConfig of(String owner, Path stateDirectory, String ip, Duration pullStallTimeout) {
         return new DockerConfig(
                 owner,
                 stateDirectory,
@@ -63,7 +70,7 @@ public record DockerConfig(
                 6,
                 Duration.ofSeconds(60),
                 Duration.ofSeconds(60),
-                Duration.ofMinutes(15),
+                pullStallTimeout,
                 32L << 20,
                 5,
                 OptionalLong.of(32_768),
@@ -80,7 +87,7 @@ public record DockerConfig(
                 startsMax,
                 callDeadline,
                 engineDeadline,
-                pullDeadline,
+                pullStallTimeout,
                 logBytesMax,
                 logFilesMax,
                 pidsMax,
@@ -97,7 +104,7 @@ public record DockerConfig(
                 startsMax,
                 call,
                 engine,
-                pullDeadline,
+                pullStallTimeout,
                 logBytesMax,
                 logFilesMax,
                 pidsMax,

@@ -51,6 +51,7 @@ public final class DockerContainerizer implements Containerizer {
     private final GroupNetworks groups;
     private final Turns turns = new Turns("docker-containers");
     private final Map<ContainerId, DockerContainer> containers = new HashMap<>();
+    private final Map<ContainerId, EngineWork.Launch> launches = new HashMap<>();
     private ContainerListener listener = event -> {};
     private volatile @Nullable EngineWatch watch;
 
@@ -204,11 +205,12 @@ public final class DockerContainerizer implements Containerizer {
                 return;
             }
             containers.put(id, container);
-            work.start(
+            var launch = work.start(
                     launched,
                     container.name(),
                     message -> turns.post(() -> progress(container, message)),
                     outcome -> turns.post(() -> startEnded(container, outcome)));
+            launches.put(id, launch);
         });
     }
 
@@ -219,7 +221,12 @@ public final class DockerContainerizer implements Containerizer {
     }
 
     private void startEnded(DockerContainer container, DockerStart.Outcome outcome) {
+        var launch = launches.remove(container.id());
+        if (launch == null) {
+            return; // It was cancelled.
+        }
         switch (outcome) {
+            case DockerStart.Outcome.Cancelled cancelled -> cancelled(container, launch);
             case DockerStart.Outcome.Started started -> startedAs(container, started.state());
             case DockerStart.Outcome.Failed failed -> failed(container, failed.sentence());
             case DockerStart.Outcome.ImageMissing missing ->
@@ -228,6 +235,15 @@ public final class DockerContainerizer implements Containerizer {
                         "Cannot start container '%s': the image was removed right after it was pulled. Launch the task again."
                                 .formatted(container.id().value()));
         }
+    }
+
+    private void cancelled(DockerContainer container, EngineWork.Launch launch) {
+        var event = launch.gate().exited(container.id());
+        container.moveTo(Stage.ENDING);
+        work.abandon(
+                container.config(),
+                container.name(),
+                () -> turns.post(() -> exited(container, event.exit(), event.message())));
     }
 
     private void startedAs(DockerContainer container, EngineState state) {
@@ -331,7 +347,11 @@ public final class DockerContainerizer implements Containerizer {
     public void signal(ContainerId containerId, int signal) {
         turns.post(() -> {
             var container = containers.get(containerId);
-            if (container != null && !container.ended()) {
+            var launch = launches.get(containerId);
+            if (container != null && launch != null && launch.cancel(signal)) {
+                launches.remove(containerId);
+                cancelled(container, launch);
+            } else if (container != null && !container.ended()) {
                 container.await(signal);
                 deliver(container);
             }

@@ -128,6 +128,11 @@ public final class DockerEngine implements AutoCloseable {
                 .build());
     }
 
+    /** Sends a request without a deadline. The caller closes the response. */
+    DockerHttpClient.Response execute(DockerHttpClient.Request request) {
+        return http.execute(request);
+    }
+
     /** Sends a short POST request and returns whether it succeeded. */
     boolean post(String path, String json) throws EngineUnavailableException {
         var request = DockerHttpClient.Request.builder()

@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
+import io.moorage.agent.runtime.StartGate;
+import java.util.regex.Pattern;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -23,17 +25,25 @@ final class DockerStart {
         /** The engine does not have its image. */
         record ImageMissing() implements Outcome {}
 
+        /** It was killed before it ran. */
+        record Cancelled() implements Outcome {}
+
         /** It never ran. */
         record Failed(String sentence) implements Outcome {}
     }
 
+    /** Docker's and Podman's words. */
+    private static final Pattern NO_IMAGE = Pattern.compile("(?i)no such image|image not known");
+
     private final DockerEngine engine;
+    private final Images images;
     private final IsolatorChain isolators;
     private final ContainerCreation creation;
     private final DockerConfig config;
     private final GroupNetworks groups;
 
-    DockerStart(DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups) {
+    DockerStart(DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups, Images images) {
+        this.images = images;
         this.groups = groups;
         this.engine = engine;
         this.isolators = isolators;
@@ -42,7 +52,7 @@ final class DockerStart {
     }
 
     /** May be called again for the same container after the engine did not answer. */
-    Outcome start(ContainerConfig container, String name) throws EngineUnavailableException {
+    Outcome start(ContainerConfig container, String name, StartGate gate) throws EngineUnavailableException {
         try {
             Sandbox.create(Path.of(container.sandbox()));
         } catch (IOException e) {
@@ -51,12 +61,12 @@ final class DockerStart {
         var limits = Limits.of(container.task())
                 .tightened(new Limits(Limits.NONE.cpuShares(), Limits.NONE.memBytes(), config.pidsMax()));
         return switch (isolators.prepare(container, limits)) {
-            case Isolation isolation -> start(container, isolation, name);
+            case Isolation isolation -> start(container, isolation, name, gate);
             case Preparation.Refused refused -> new Outcome.Failed(refused.sentence());
         };
     }
 
-    private Outcome start(ContainerConfig container, Isolation isolation, String name)
+    private Outcome start(ContainerConfig container, Isolation isolation, String name, StartGate gate)
             throws EngineUnavailableException {
         try {
             NamedNetworks.require(engine, container.networks());
@@ -65,9 +75,14 @@ final class DockerStart {
             try {
                 fresh = create(container, isolation);
             } catch (NotFoundException e) {
-                return new Outcome.ImageMissing();
+                // The status also stands for a missing network, volume plugin or container.
+                if (NO_IMAGE.matcher(String.valueOf(e.getMessage())).find()
+                        || !images.present(container.task().container().orElseThrow().image())) {
+                    return new Outcome.ImageMissing();
+                }
+                throw e;
             }
-            return fresh ? run(container, name) : runUnlessItRan(container, name);
+            return fresh ? run(container, name, gate) : runUnlessItRan(container, name, gate);
         } catch (IllegalArgumentException e) {
             return failed(container, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -96,7 +111,7 @@ final class DockerStart {
     }
 
     /** What ran once is not started again. A name that is taken by nothing is an earlier try that the engine still works at. */
-    private Outcome runUnlessItRan(ContainerConfig container, String name)
+    private Outcome runUnlessItRan(ContainerConfig container, String name, StartGate gate)
             throws IOException, EngineUnavailableException {
         var before = EngineState.ask(engine, name);
         if (before instanceof EngineState.Absent) {
@@ -106,14 +121,17 @@ final class DockerStart {
             }
             throw new EngineUnavailableException("container creation is still in progress");
         }
-        return before instanceof EngineState.Created ? run(container, name) : new Outcome.Started(before);
+        return before instanceof EngineState.Created ? run(container, name, gate) : new Outcome.Started(before);
     }
 
-    private Outcome run(ContainerConfig container, String name) throws IOException, EngineUnavailableException {
+    private Outcome run(ContainerConfig container, String name, StartGate gate) throws IOException, EngineUnavailableException {
         NamedNetworks.connectOthers(engine, name, container.networks());
         var uid = ContainerUser.uid(engine, name);
         if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());
+        }
+        if (!gate.pass()) {
+            return new Outcome.Cancelled();
         }
         try {
             engine.call(docker -> docker.startContainerCmd(name).exec());

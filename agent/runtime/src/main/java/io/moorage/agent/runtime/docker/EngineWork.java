@@ -1,5 +1,9 @@
 package io.moorage.agent.runtime.docker;
 
+import java.util.concurrent.FutureTask;
+import io.moorage.agent.runtime.StartGate;
+import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import io.moorage.agent.runtime.IsolatorChain;
@@ -24,15 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What blocks, on threads of its own: few starts at once, because an engine only gets slower by more; fewer pulls, which must not hold up
- * starts; and everything else. Outcomes are told on those threads.
+ * What blocks, on threads of its own: few starts at once, because an engine only gets slower by more; a thread for each launch that
+ * waits for an image; and everything else. Outcomes are told on those threads.
  */
 final class EngineWork implements AutoCloseable {
     static final int SIGKILL = 9;
     private static final int SIGTERM = 15;
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineWork.class);
-    private static final int PULLS_MAX = 2;
     private static final int ORDERS_MAX = 8;
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final Duration OUTPUT_STALL_MAX = Duration.ofSeconds(30);
@@ -46,7 +49,7 @@ final class EngineWork implements AutoCloseable {
     private final GroupNetworks groups;
     private final Function<ContainerId, Optional<Blob>> pullConfigs;
     private final ExecutorService starters;
-    private final ExecutorService pullers = threads("docker-pull-", PULLS_MAX);
+    private final ExecutorService pullers = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("docker-image-", 0).factory());
     private final ExecutorService orders = threads("docker-order-", ORDERS_MAX);
     // One thread, so that smaller limits never overtake larger ones.
     private final ExecutorService growers = threads("docker-grow-", 1);
@@ -62,8 +65,8 @@ final class EngineWork implements AutoCloseable {
         this.engine = engine;
         this.isolators = isolators;
         this.config = config;
-        starting = new DockerStart(engine, isolators, config, groups);
-        images = new Images(engine, config.pullDeadline(), new RegistryCredentials(System.getenv()));
+        images = new Images(engine, config.pullStallTimeout(), new RegistryCredentials(System.getenv()));
+        starting = new DockerStart(engine, isolators, config, groups, images);
         starters = threads("docker-start-", config.startsMax());
     }
 
@@ -72,19 +75,26 @@ final class EngineWork implements AutoCloseable {
                 count, Thread.ofPlatform().daemon().name(name, 0).factory());
     }
 
-    /** Ends in one outcome, unless the agent stops. */
-    void start(
+    /** Ends in one outcome, unless the agent stops or the launch is cancelled. */
+    Launch start(
             ContainerConfig container, String name, Consumer<String> progress, Consumer<DockerStart.Outcome> outcome) {
         var launch = new Launch(container, name, progress, outcome);
-        submit(starters, launch::begin);
+        if (container.task().container().orElseThrow().forcePullImage()) {
+            launch.pull(true);
+        } else {
+            submit(starters, launch::begin);
+        }
+        return launch;
     }
 
     /** One launch, first on a starter's thread, then perhaps on a puller's, then on a starter's again. */
-    private final class Launch {
+    final class Launch {
         private final ContainerConfig container;
         private final String name;
         private final Consumer<String> progress;
         private final Consumer<DockerStart.Outcome> outcome;
+        private final StartGate gate = new StartGate();
+        private Future<?> pulling = CompletableFuture.completedFuture(true);
 
         Launch(
                 ContainerConfig container,
@@ -97,36 +107,55 @@ final class EngineWork implements AutoCloseable {
             this.outcome = outcome;
         }
 
-        void begin() throws InterruptedException {
-            var info = container.task().container().orElseThrow();
-            if (info.forcePullImage()) {
-                submit(pullers, () -> pull(info.image(), true));
-                return;
+        StartGate gate() {
+            return gate;
+        }
+
+        /** Returns whether the signal came in time to keep the command from starting. */
+        synchronized boolean cancel(int signal) {
+            boolean cancelled = gate.kill(signal);
+            if (cancelled) {
+                pulling.cancel(true);
             }
-            patiently(() -> {
-                var become = run();
+            return cancelled;
+        }
+
+        private void begin() throws InterruptedException {
+            attempt(become -> {
                 if (become instanceof DockerStart.Outcome.ImageMissing) {
-                    submit(pullers, () -> pull(info.image(), false));
+                    pull(false);
                 } else {
                     outcome.accept(become);
                 }
             });
         }
 
-        private void pull(String image, boolean forced) throws InterruptedException {
-            patiently(() -> images.pull(
-                            image,
-                            Path.of(container.sandbox()),
-                            pullConfigs.apply(container.containerId()),
-                            forced,
-                            progress)
-                    .ifPresentOrElse(
-                            why -> outcome.accept(failed(why)),
-                            () -> submit(starters, () -> patiently(() -> outcome.accept(run())))));
+        private synchronized void pull(boolean forced) {
+            var waiting = new FutureTask<>(
+                    guarded(() -> patiently(() -> images.pull(
+                                    container.task().container().orElseThrow().image(),
+                                    Path.of(container.sandbox()),
+                                    pullConfigs.apply(container.containerId()),
+                                    forced,
+                                    progress)
+                            .ifPresentOrElse(
+                                    why -> outcome.accept(failed(why)),
+                                    () -> submit(starters, () -> attempt(outcome))))),
+                    true);
+            pulling = waiting;
+            submit(pullers, waiting::run);
+        }
+
+        private void attempt(Consumer<DockerStart.Outcome> next) throws InterruptedException {
+            patiently(() -> next.accept(run()));
+            if (gate.isCancelled()) {
+                // The engine may have created something after the kill was reported.
+                abandon(container, name, () -> {});
+            }
         }
 
         private DockerStart.Outcome run() throws EngineUnavailableException {
-            var become = starting.start(container, name);
+            var become = starting.start(container, name, gate);
             if (become instanceof DockerStart.Outcome.Started started
                     && started.state() instanceof EngineState.Running running) {
                 isolators.isolate(container.containerId(), running.pid());
@@ -138,7 +167,7 @@ final class EngineWork implements AutoCloseable {
         private void patiently(Step step) throws InterruptedException {
             long until = System.nanoTime() + config.engineDeadline().toNanos();
             boolean told = false;
-            while (true) {
+            while (!gate.isCancelled()) {
                 try {
                     step.take();
                     return;
@@ -175,7 +204,7 @@ final class EngineWork implements AutoCloseable {
 
     @FunctionalInterface
     private interface Step {
-        void take() throws EngineUnavailableException;
+        void take() throws EngineUnavailableException, InterruptedException;
     }
 
     @FunctionalInterface
@@ -240,6 +269,21 @@ final class EngineWork implements AutoCloseable {
         });
     }
 
+    /** Removes what a cancelled launch has created. {@code released} runs once its host ports are free. */
+    void abandon(ContainerConfig container, String name, Runnable released) {
+        boolean holdsPorts = GroupNetworks.holder(config, container).isPresent();
+        if (!holdsPorts) {
+            released.run();
+        }
+        submit(orders, () -> {
+            if (holdsPorts) {
+                groups.leave(container.containerId());
+                released.run();
+            }
+            starting.destroy(name);
+        });
+    }
+
     /** If the engine does not answer now, it is found when it does again. */
     void destroy(String name) {
         submit(orders, () -> starting.destroy(name));
@@ -256,20 +300,24 @@ final class EngineWork implements AutoCloseable {
 
     private void submit(ExecutorService threads, Order order) {
         try {
-            threads.execute(() -> {
-                try {
-                    order.run();
-                } catch (EngineUnavailableException | DockerException e) {
-                    LOG.info("Docker request failed: {}", e.getMessage());
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                } catch (RuntimeException e) {
-                    LOG.error("Internal error in a Docker operation. This is a bug.", e);
-                }
-            });
+            threads.execute(guarded(order));
         } catch (RejectedExecutionException e) {
             LOG.debug("The agent is stopping; container state will be recovered when it restarts.");
         }
+    }
+
+    private static Runnable guarded(Order order) {
+        return () -> {
+            try {
+                order.run();
+            } catch (EngineUnavailableException | DockerException e) {
+                LOG.info("Docker request failed: {}", e.getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+                LOG.error("Internal error in a Docker operation. This is a bug.", e);
+            }
+        };
     }
 
     @Override

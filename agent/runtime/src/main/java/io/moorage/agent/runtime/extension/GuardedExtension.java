@@ -95,12 +95,15 @@ final class GuardedExtension {
 
     <T> T call(String method, Supplier<T> body) throws ExtensionException {
         var task = new FutureTask<T>(() -> Objects.requireNonNull(body.get(), "the result is null"));
+        var running = new Semaphore(1);
         try {
             if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new ExtensionException("%s is blocked in %d earlier calls".formatted(this, THREADS_MAX));
             }
             threads.execute(() -> {
+                running.acquireUninterruptibly();
                 task.run();
+                running.release();
                 permits.release();
             });
             return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -113,10 +116,23 @@ final class GuardedExtension {
             permits.release();
             throw new ExtensionException("%s is closed".formatted(this), e);
         } catch (InterruptedException e) {
+            task.cancel(true);
+            awaitReturn(running);
             Thread.currentThread().interrupt();
             throw new ExtensionException("%s was interrupted in %s()".formatted(this, method), e);
         } finally {
             task.cancel(true);
+        }
+    }
+
+    /** Gives an interrupted call time to return, so that the cleanup which follows does not overtake it. */
+    private void awaitReturn(Semaphore running) {
+        try {
+            if (running.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                running.release();
+            }
+        } catch (InterruptedException again) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -38,6 +38,9 @@ final class IsolatingContainerizer implements Containerizer {
     /** The containers that the runtime has not received yet, each with its pending signal or 0. Guarded by this. */
     private final Map<ContainerId, Integer> preparing = new HashMap<>();
 
+    /** The threads that wait for an extension to prepare a container, which a kill interrupts. Guarded by this. */
+    private final Map<ContainerId, Thread> preparers = new HashMap<>();
+
     private final Turns poller = new Turns("isolator-polls");
     private volatile ContainerListener listener = event -> {};
     private volatile boolean closed;
@@ -85,7 +88,7 @@ final class IsolatingContainerizer implements Containerizer {
     private Optional<ContainerEvent> start(IsolatedContainer container, ActiveExtensions active) {
         var id = container.config().containerId();
         try {
-            plugins.prepare(container, active);
+            prepareUnlessKilled(container, active);
             return launchUnlessKilled(container.config());
         } catch (ExtensionException | IOException | RuntimeException e) {
             var cause = String.valueOf(e.getMessage());
@@ -94,6 +97,34 @@ final class IsolatingContainerizer implements Containerizer {
             LOG.warn("{}", message, e.getCause());
             return Optional.of(new ContainerEvent.Failed(id, message));
         }
+    }
+
+    private void prepareUnlessKilled(IsolatedContainer container, ActiveExtensions active)
+            throws ExtensionException, IOException {
+        var id = container.config().containerId();
+        synchronized (this) {
+            if (killed(id)) {
+                return;
+            }
+            preparers.put(id, Thread.currentThread());
+        }
+        try {
+            plugins.prepare(container, active);
+        } catch (ExtensionException | IOException e) {
+            if (!killed(id)) {
+                throw e;
+            }
+        } finally {
+            synchronized (this) {
+                if (preparers.remove(id) == null) {
+                    var unused = Thread.interrupted(); // The cleanup runs on this thread.
+                }
+            }
+        }
+    }
+
+    private synchronized boolean killed(ContainerId id) {
+        return preparing.getOrDefault(id, SIGKILL) != 0;
     }
 
     private synchronized Optional<ContainerEvent> launchUnlessKilled(ContainerConfig config) {
@@ -154,6 +185,7 @@ final class IsolatingContainerizer implements Containerizer {
         if (preparing.replace(containerId, signal) == null && !closed) {
             runtime.signal(containerId, signal);
         }
+        Optional.ofNullable(preparers.remove(containerId)).ifPresent(Thread::interrupt);
     }
 
     @Override

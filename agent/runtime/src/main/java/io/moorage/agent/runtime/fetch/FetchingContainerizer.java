@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import java.time.Duration;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerId;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class FetchingContainerizer implements Containerizer {
     private static final Logger LOG = LoggerFactory.getLogger(FetchingContainerizer.class);
-    private static final int AT_ONCE_MAX = 16;
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
     private final Containerizer runtime;
     private final Fetcher fetcher;
     private final HostUsers users;
-    private final Semaphore places = new Semaphore(AT_ONCE_MAX, true);
+    private final Duration progressInterval;
     private final Map<ContainerId, Thread> fetching = new HashMap<>();
     /** An order that comes twice fetches once. */
     private final Set<ContainerId> begun = new HashSet<>();
@@ -45,6 +45,11 @@ public final class FetchingContainerizer implements Containerizer {
 
     /** @param users as whom tasks run */
     public FetchingContainerizer(Containerizer runtime, Fetcher fetcher, HostUsers users) {
+        this(runtime, fetcher, users, PROGRESS_INTERVAL);
+    }
+
+    FetchingContainerizer(Containerizer runtime, Fetcher fetcher, HostUsers users, Duration progressInterval) {
+        this.progressInterval = progressInterval;
         this.runtime = runtime;
         this.fetcher = fetcher;
         this.users = users;
@@ -124,13 +129,12 @@ public final class FetchingContainerizer implements Containerizer {
             var sandbox = Path.of(config.sandbox());
             var user = users.fetching(config.task());
             Sandbox.create(sandbox, user);
-            // Inputs can wait for a disconnected agent, which must not hold up other tasks' downloads.
             fetcher.inputs().extractAll(config, user);
-            places.acquire();
+            var reporter = Thread.ofVirtual().name("fetch-progress").start(() -> reportProgress(id));
             try {
                 fetcher.fetch(sandbox, config.task().command().uris(), user);
             } finally {
-                places.release();
+                reporter.interrupt();
             }
             synchronized (this) {
                 if (fetching.remove(id) != null) {
@@ -146,6 +150,22 @@ public final class FetchingContainerizer implements Containerizer {
                         "Cannot start container '%s': %s. Fix the error and launch the task again."
                                 .formatted(id.value(), e.getMessage())));
             }
+        }
+    }
+
+    /** Keeps frameworks from giving up on a long download. The fetcher itself fails a download that stalls. */
+    private void reportProgress(ContainerId id) {
+        try {
+            while (true) {
+                Thread.sleep(progressInterval);
+                synchronized (this) {
+                    if (fetching.containsKey(id)) {
+                        listener.on(new ContainerEvent.Progress(id, "Fetching the task's files."));
+                    }
+                }
+            }
+        } catch (InterruptedException finished) {
+            Thread.currentThread().interrupt();
         }
     }
 

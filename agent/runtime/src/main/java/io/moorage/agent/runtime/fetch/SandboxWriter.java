@@ -130,7 +130,8 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
                         .formatted(problem, command.get(0), code, beginning(complaints)));
             }
         } finally {
-            if (process != null) {
+            if (process != null && process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
             }
             Files.delete(complaints);

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.keeper.ExitStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -21,6 +22,7 @@ final class Container {
     private static final int WAITING_SIGNALS_MAX = 8;
 
     private final ContainerConfig config;
+    private final StartGate gate = new StartGate();
     private Stage stage = Stage.STARTING;
     private long pid;
     private boolean inGracePeriod;
@@ -33,6 +35,11 @@ final class Container {
 
     ContainerConfig config() {
         return config;
+    }
+
+    /** May be used from any thread. */
+    StartGate gate() {
+        return gate;
     }
 
     ContainerId id() {

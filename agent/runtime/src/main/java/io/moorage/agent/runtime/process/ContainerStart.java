@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
@@ -30,6 +31,9 @@ final class ContainerStart {
         /** It runs, or ran and has ended by now. */
         record Started(KeeperTask task) implements Outcome {}
 
+        /** It was killed before it ran. */
+        record Cancelled() implements Outcome {}
+
         /** It never ran. */
         record Failed(String sentence) implements Outcome {}
     }
@@ -42,7 +46,7 @@ final class ContainerStart {
         this.requests = requests;
     }
 
-    Outcome start(ContainerConfig container) {
+    Outcome start(ContainerConfig container, StartGate gate) {
         StartRequest request;
         try {
             request = requests.prepare(container);
@@ -50,6 +54,9 @@ final class ContainerStart {
             return new Outcome.Failed(String.valueOf(e.getMessage()));
         } catch (IOException | IllegalArgumentException e) {
             return failed(container.containerId(), String.valueOf(e.getMessage()));
+        }
+        if (!gate.pass()) {
+            return new Outcome.Cancelled();
         }
         for (int attempt = 1; ; attempt++) {
             try {

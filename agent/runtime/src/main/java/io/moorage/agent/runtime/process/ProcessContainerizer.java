@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.ExitStatus;
 import io.moorage.agent.keeper.KeeperTask;
@@ -205,7 +206,14 @@ public final class ProcessContainerizer implements Containerizer {
 
     /** On a starter's thread. */
     private void start(Container container) {
-        switch (startGuarded(container.config())) {
+        switch (startGuarded(container.config(), container.gate())) {
+            case ContainerStart.Outcome.Cancelled cancelled -> {
+                var unused = wrapperErrors.take(container.id());
+                turns.post(() -> {
+                    container.moveTo(Container.Stage.EXITED);
+                    emit(container.gate().exited(container.id()));
+                });
+            }
             case ContainerStart.Outcome.Started started -> {
                 isolators.isolate(container.id(), started.task().identity().pid());
                 turns.post(() -> startedOrEnded(container, started.task()));
@@ -223,9 +231,9 @@ public final class ProcessContainerizer implements Containerizer {
         });
     }
 
-    private ContainerStart.Outcome startGuarded(ContainerConfig config) {
+    private ContainerStart.Outcome startGuarded(ContainerConfig config, StartGate gate) {
         try {
-            return containerStart.start(config);
+            return containerStart.start(config, gate);
         } catch (RuntimeException e) {
             LOG.error("Failed to start container '{}'.", config.containerId().value(), e);
             return new ContainerStart.Outcome.Failed("Cannot start container '%s': %s. This is a bug."
@@ -343,7 +351,11 @@ public final class ProcessContainerizer implements Containerizer {
             stops.kill(container.id());
         }
         switch (container.stage()) {
-            case STARTING -> container.await(signal);
+            case STARTING -> {
+                if (!container.gate().kill(signal)) {
+                    container.await(signal);
+                }
+            }
             case RUNNING -> {
                 if (signal == SIGKILL) {
                     endProcesses(container, FirstProcess.MAY_RUN, () -> {});

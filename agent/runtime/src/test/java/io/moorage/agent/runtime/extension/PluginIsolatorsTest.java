@@ -175,6 +175,22 @@ class PluginIsolatorsTest {
     }
 
     @Test
+    void shouldInterruptThePreparationOfAKilledTask() throws Exception {
+        var gate = new Semaphore(0);
+        agent.put("slow", launch -> {
+            assertThatThrownBy(gate::acquire).isInstanceOf(InterruptedException.class);
+            return launch.unchanged();
+        });
+        var blocked = agent.launch(shell(":"));
+        Await.until("the call blocks", gate::hasQueuedThreads);
+
+        agent.runtime.signal(blocked, 15);
+
+        assertThat(agent.events.exited(blocked).exit()).isEqualTo(new ExitStatus.Signalled(15));
+        assertThat(gate.hasQueuedThreads()).isFalse();
+    }
+
+    @Test
     void shouldTimeOutCallsAndBoundTheirThreads() {
         var gate = new Semaphore(0);
         var guarded = new GuardedExtension(new Recorder(""), Duration.ofMillis(2));

@@ -91,6 +91,46 @@ class FetchingContainerizerTest {
     }
 
     @Test
+    void shouldFetchForOneTaskWhileManyOthersWaitForTheirServer() throws Exception {
+        try (var silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+                var closed = containerizer) {
+            // given
+            var slow = config("http://127.0.0.1:%d/x".formatted(silent.getLocalPort()));
+            for (int i = 0; i < 40; i++) {
+                closed.launch(new ContainerConfig(
+                        new ContainerId("slow" + i), slow.frameworkId(), slow.task(), slow.sandbox() + i, new TreeMap<>(), ""));
+            }
+            var fast = config(Files.writeString(directory.resolve("file"), "x").toString());
+
+            // when
+            containerizer.launch(fast);
+
+            // then
+            var first = next();
+            while (first instanceof ContainerEvent.Progress) {
+                first = next();
+            }
+            assertThat(first).isEqualTo(fast);
+        }
+    }
+
+    @Test
+    void shouldReportProgressDuringALongFetch() throws Exception {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var eager = new FetchingContainerizer(
+                        new RecordingContainerizer(heard::add),
+                        new Fetcher(Duration.ofSeconds(30), Map.of()),
+                        HostUsers.agentAlone(),
+                        Duration.ofMillis(5))) {
+            eager.recover(List.of(), heard::add);
+
+            eager.launch(config("http://127.0.0.1:%d/x".formatted(silent.getLocalPort())));
+
+            assertThat(List.of(next(), next())).hasOnlyElementsOfType(ContainerEvent.Progress.class);
+        }
+    }
+
+    @Test
     void shouldNeverStartWhatIsKilledWhileAServerIsSilent() throws Exception {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             // given
