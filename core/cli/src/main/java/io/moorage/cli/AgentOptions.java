@@ -1,6 +1,5 @@
 package io.moorage.cli;
 
-import io.moorage.cli.host.StallTimeouts;
 import io.moorage.agent.daemon.SandboxLimits;
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.api.FaultDomain;
@@ -9,6 +8,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.host.AgentFlags;
 import io.moorage.cli.host.RuntimeChoice;
+import io.moorage.cli.host.StallTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -48,7 +48,9 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
     @Override
     public void progressed(Turn turn, String message, boolean repeated) {
         if (task.state() == TaskState.TASK_STAGING
-                || (repeated && task.state() == TaskState.TASK_STARTING && task.pending().isEmpty())) {
+                || (repeated
+                        && task.state() == TaskState.TASK_STARTING
+                        && task.pending().isEmpty())) {
             report(turn, Statuses.starting(turn, task, message));
         }
     }

@@ -1,11 +1,11 @@
 package io.moorage.agent.engine;
 
-import java.time.Instant;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.ContainerEvent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

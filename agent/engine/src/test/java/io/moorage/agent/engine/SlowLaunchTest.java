@@ -55,8 +55,10 @@ class SlowLaunchTest {
     }
 
     private void launchExecutor() {
-        var info = ExecutorInfo.process(new ExecutorId("e"), Resources.of(1, 64, 0), CommandInfo.shell("run", Map.of()));
-        var task = EngineHarness.task("t").toBuilder().executor(Optional.of(info)).build();
+        var info =
+                ExecutorInfo.process(new ExecutorId("e"), Resources.of(1, 64, 0), CommandInfo.shell("run", Map.of()));
+        var task =
+                EngineHarness.task("t").toBuilder().executor(Optional.of(info)).build();
         agent.say(new ToAgent.Launch(
                 EngineHarness.FRAMEWORK, 1, List.of(task), LaunchTerms.UNSTATED, List.of(info.executorId())));
     }

@@ -33,6 +33,7 @@ public final class StartGate {
 
     /** Returns the terminal event of a container that did not pass. */
     public synchronized ContainerEvent.Exited exited(ContainerId id) {
-        return new ContainerEvent.Exited(id, new ExitStatus.Signalled(signal), "The task was killed before it started.");
+        return new ContainerEvent.Exited(
+                id, new ExitStatus.Signalled(signal), "The task was killed before it started.");
     }
 }

@@ -37,7 +37,6 @@ import java.util.TreeMap;
 final class AgentPart {
     private static final String LOOPBACK = "127.0.0.1";
 
-
     private AgentPart() {}
 
     static Agent start(

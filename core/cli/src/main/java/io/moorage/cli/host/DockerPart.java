@@ -38,7 +38,9 @@ final class DockerPart {
             return Optional.empty();
         }
         var docker = new DockerDiscovery(
-                () -> probe(choice, data), () -> start(data, ip, flags.stalls().pull(), plugins, secrets), usedBefore(data));
+                () -> probe(choice, data),
+                () -> start(data, ip, flags.stalls().pull(), plugins, secrets),
+                usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
             throw FailedException.refused(
@@ -61,7 +63,8 @@ final class DockerPart {
                                 .formatted(SOCKET));
     }
 
-    private static DockerContainerizer start(Path data, String ip, Duration pullStall, Isolator plugins, TaskSecrets secrets) {
+    private static DockerContainerizer start(
+            Path data, String ip, Duration pullStall, Isolator plugins, TaskSecrets secrets) {
         var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip, pullStall);
         return new DockerContainerizer(
                 config, List.of(new PortsIsolator(), secrets.addVariables(plugins)), secrets::pullConfig);

@@ -6,7 +6,8 @@ import java.time.Duration;
 /** How long an image pull and a download may make no progress before their task fails. */
 public record StallTimeouts(Duration pull, Duration fetch) {
     /** That of downloads is Mesos' default. */
-    public static final StallTimeouts DEFAULT = new StallTimeouts(DockerConfig.PULL_STALL_TIMEOUT, Duration.ofMinutes(1));
+    public static final StallTimeouts DEFAULT =
+            new StallTimeouts(DockerConfig.PULL_STALL_TIMEOUT, Duration.ofMinutes(1));
 
     public StallTimeouts {
         check("--pull-stall-timeout", pull);

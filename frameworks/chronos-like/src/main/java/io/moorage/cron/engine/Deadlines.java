@@ -63,7 +63,9 @@ final class Deadlines {
         if (instance.stopping().isPresent()) {
             return Optional.empty();
         }
-        return instance.running() ? timeout : Optional.of(state.lastProgress(instance).plus(STAGING_MAX));
+        return instance.running()
+                ? timeout
+                : Optional.of(state.lastProgress(instance).plus(STAGING_MAX));
     }
 
     private void expire(Turn turn, Instance instance) {

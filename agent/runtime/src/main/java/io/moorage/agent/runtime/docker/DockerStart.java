@@ -1,19 +1,19 @@
 package io.moorage.agent.runtime.docker;
 
-import io.moorage.agent.runtime.StartGate;
-import java.util.regex.Pattern;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.Sandbox;
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** Creates and starts one container. Blocks; used by several threads. */
 final class DockerStart {
@@ -42,7 +42,8 @@ final class DockerStart {
     private final DockerConfig config;
     private final GroupNetworks groups;
 
-    DockerStart(DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups, Images images) {
+    DockerStart(
+            DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups, Images images) {
         this.images = images;
         this.groups = groups;
         this.engine = engine;
@@ -77,7 +78,8 @@ final class DockerStart {
             } catch (NotFoundException e) {
                 // The status also stands for a missing network, volume plugin or container.
                 if (NO_IMAGE.matcher(String.valueOf(e.getMessage())).find()
-                        || !images.present(container.task().container().orElseThrow().image())) {
+                        || !images.present(
+                                container.task().container().orElseThrow().image())) {
                     return new Outcome.ImageMissing();
                 }
                 throw e;
@@ -124,7 +126,8 @@ final class DockerStart {
         return before instanceof EngineState.Created ? run(container, name, gate) : new Outcome.Started(before);
     }
 
-    private Outcome run(ContainerConfig container, String name, StartGate gate) throws IOException, EngineUnavailableException {
+    private Outcome run(ContainerConfig container, String name, StartGate gate)
+            throws IOException, EngineUnavailableException {
         NamedNetworks.connectOthers(engine, name, container.networks());
         var uid = ContainerUser.uid(engine, name);
         if (uid.isPresent() && uid.get() != 0) {

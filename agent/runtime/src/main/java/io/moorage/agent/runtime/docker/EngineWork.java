@@ -1,12 +1,9 @@
 package io.moorage.agent.runtime.docker;
 
-import java.util.concurrent.FutureTask;
-import io.moorage.agent.runtime.StartGate;
-import java.util.concurrent.Future;
-import java.util.concurrent.CompletableFuture;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -18,8 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -49,7 +49,8 @@ final class EngineWork implements AutoCloseable {
     private final GroupNetworks groups;
     private final Function<ContainerId, Optional<Blob>> pullConfigs;
     private final ExecutorService starters;
-    private final ExecutorService pullers = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("docker-image-", 0).factory());
+    private final ExecutorService pullers = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("docker-image-", 0).factory());
     private final ExecutorService orders = threads("docker-order-", ORDERS_MAX);
     // One thread, so that smaller limits never overtake larger ones.
     private final ExecutorService growers = threads("docker-grow-", 1);

@@ -33,7 +33,8 @@ final class PullProgress {
     /** Records a message of the engine. Repetitions and the countdown to a retry are not progress. */
     synchronized void record(String id, String status, long currentBytes, long totalBytes) {
         var before = layers.getOrDefault(id, new Layer("", 0, 0, 0));
-        if (status.startsWith("Retrying") || (status.equals(before.status()) && currentBytes == before.currentBytes())) {
+        if (status.startsWith("Retrying")
+                || (status.equals(before.status()) && currentBytes == before.currentBytes())) {
             return;
         }
         changedNanos = nanos.getAsLong();

@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.fetch;
 
-import java.time.Duration;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerId;
@@ -14,6 +13,7 @@ import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.moorage.agent.runtime.process;
 
-import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.keeper.ExitStatus;
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.util.ArrayList;

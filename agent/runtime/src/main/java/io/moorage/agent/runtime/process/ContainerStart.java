@@ -1,11 +1,11 @@
 package io.moorage.agent.runtime.process;
 
-import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.keeper.RefusalCode;
 import io.moorage.agent.keeper.StartRequest;
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;

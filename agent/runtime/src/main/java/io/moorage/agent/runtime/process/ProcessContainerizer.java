@@ -1,12 +1,12 @@
 package io.moorage.agent.runtime.process;
 
-import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.keeper.Answer;
 import io.moorage.agent.keeper.ExitStatus;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.process.ContainerEnding.FirstProcess;
 import io.moorage.api.ContainerId;

@@ -101,7 +101,8 @@ class ImagePullTest {
         var slow = registry.add(Delay.SLOW);
         var killed = Stream.generate(() -> launch(slow.name())).limit(3).toList();
         var survivor = launch(slow.name());
-        Await.until("the last task has joined", () -> events.progressOf(survivor).size() > 1);
+        Await.until(
+                "the last task has joined", () -> events.progressOf(survivor).size() > 1);
         var fast = registry.add(Delay.SLOW);
         fast.release();
         assertThat(events.exited(launch(fast.name())).exit()).isEqualTo(new ExitStatus.Exited(7));
@@ -142,7 +143,11 @@ class ImagePullTest {
         var info = new ContainerInfo(
                 image, ContainerInfo.Network.NONE, List.of(), List.of(), List.of(parameters), false, false);
         var task = TaskInfo.process(
-                        new TaskId("t"), "t", new AgentId("a"), Resources.of(0.1, 32, 0), CommandInfo.shell("exit 7", Map.of()))
+                        new TaskId("t"),
+                        "t",
+                        new AgentId("a"),
+                        Resources.of(0.1, 32, 0),
+                        CommandInfo.shell("exit 7", Map.of()))
                 .toBuilder()
                 .container(Optional.of(info))
                 .build();

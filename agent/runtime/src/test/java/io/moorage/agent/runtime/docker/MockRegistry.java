@@ -73,15 +73,18 @@ final class MockRegistry implements AutoCloseable {
         var layer = layer(repository);
         var config = """
                 {"os":"linux","architecture":"%s","rootfs":{"type":"layers","diff_ids":["%s"]},"config":{}}
-                """.formatted(System.getProperty("os.arch").replace("aarch64", "arm64"), digest(layer)).getBytes(UTF_8);
+                """.formatted(System.getProperty("os.arch").replace("aarch64", "arm64"), digest(layer))
+                .getBytes(UTF_8);
         var manifest = """
                 {"schemaVersion":2,"mediaType":"%s",
                  "config":{"mediaType":"application/vnd.docker.container.image.v1+json","size":%d,"digest":"%s"},
                  "layers":[{"mediaType":"application/vnd.docker.image.rootfs.diff.tar","size":%d,"digest":"%s"}]}
-                """.formatted(MANIFEST, config.length, digest(config), layer.length, digest(layer)).getBytes(UTF_8);
+                """.formatted(MANIFEST, config.length, digest(config), layer.length, digest(layer))
+                .getBytes(UTF_8);
         var image = new Image(
                 address() + "/" + repository, new CountDownLatch(1), new AtomicInteger(), new AtomicInteger());
-        var files = Map.of("latest", manifest, digest(manifest), manifest, digest(config), config, digest(layer), layer);
+        var files =
+                Map.of("latest", manifest, digest(manifest), manifest, digest(config), config, digest(layer), layer);
         repositories.put(repository, new Content(image, delay, files, digest(layer)));
         return image;
     }
@@ -141,7 +144,9 @@ final class MockRegistry implements AutoCloseable {
 
     private static String digest(byte[] bytes) {
         try {
-            return "sha256:" + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            return "sha256:"
+                    + HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -98,7 +98,12 @@ class FetchingContainerizerTest {
             var slow = config("http://127.0.0.1:%d/x".formatted(silent.getLocalPort()));
             for (int i = 0; i < 40; i++) {
                 closed.launch(new ContainerConfig(
-                        new ContainerId("slow" + i), slow.frameworkId(), slow.task(), slow.sandbox() + i, new TreeMap<>(), ""));
+                        new ContainerId("slow" + i),
+                        slow.frameworkId(),
+                        slow.task(),
+                        slow.sandbox() + i,
+                        new TreeMap<>(),
+                        ""));
             }
             var fast = config(Files.writeString(directory.resolve("file"), "x").toString());
 
