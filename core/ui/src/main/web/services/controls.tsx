@@ -8,7 +8,7 @@ import { useOverride } from './override';
 
 export function ServiceControls({ service }: { service: Service }) {
   const { id, kind, persistent } = service;
-  const removal = `The ${kind} will be deleted${persistent ? ' with its persistent volumes,' : ''} and its tasks killed.`;
+  const removal = `The ${kind} will be deleted and its tasks killed.${persistent ? ' Its persistent volumes are kept for a limited time; see the Volumes page.' : ''}`;
   return (
     <>
       <a class="button primary" href={href([KINDS[kind].page, id, 'edit'])}>

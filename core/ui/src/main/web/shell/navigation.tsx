@@ -6,6 +6,7 @@ import {
   CalendarClock,
   ChartColumn,
   Globe,
+  HardDrive,
   type IconNode,
   KeyRound,
   Layers,
@@ -38,6 +39,7 @@ const AREAS: { area: string; title: string; icon: IconNode; heading?: string }[]
   { area: 'agents', title: 'Agents', icon: Server, heading: 'Cluster' },
   { area: 'roles', title: 'Roles', icon: Users },
   { area: 'frameworks', title: 'Frameworks', icon: Blocks },
+  { area: 'volumes', title: 'Volumes', icon: HardDrive },
   { area: 'secrets', title: 'Secrets', icon: KeyRound },
   { area: 'plugins', title: 'Plugins', icon: Plug },
 ];

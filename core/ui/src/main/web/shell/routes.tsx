@@ -23,6 +23,7 @@ import { ServicePage } from '../services/page';
 import { TasksPage } from '../tasks/list';
 import { TaskPage } from '../tasks/page';
 import { UsagePage } from '../usage/page';
+import { VolumesPage } from '../volumes/list';
 import { WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
 
@@ -60,6 +61,8 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
       return id ? <RolePage name={id} /> : <RolesPage />;
     case 'frameworks':
       return id ? <FrameworkPage id={id} /> : <FrameworksPage />;
+    case 'volumes':
+      return <VolumesPage />;
     case 'secrets':
       return <SecretsPage />;
     case 'plugins':

@@ -193,13 +193,11 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
 
     @Override
     public void remove(boolean purge) {
+        var volumes = new VolumeCommands(verb, services.master());
         if (found.json().has("residency") && !purge) {
-            throw FailedException.refused(
-                    "Cannot remove '%s'.".formatted(id()),
-                    "Removing the app deletes its persistent volumes.",
-                    "Add --purge to delete the data, or keep it with 'moor scale %s 0'.".formatted(id()));
+            volumes.requireRetention(id());
         }
-        Answer answer = services.remove(found.id())
+        Answer answer = services.remove(found.id(), purge)
                 .orFail(
                         "Cannot remove '%s'.".formatted(found.id()),
                         "Inspect the app with 'moor describe %s'.".formatted(found.id()));
@@ -207,6 +205,9 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
         int stopping = found.running() + found.staged();
         verb.say("Removed %s%s."
                 .formatted(found.id(), stopping == 0 ? "" : "; stopping " + Words.count(stopping, "task")));
+        if (found.json().has("residency") && !purge) {
+            volumes.reportKept(id());
+        }
     }
 
     private Sandbox sandbox(Exit exit) {

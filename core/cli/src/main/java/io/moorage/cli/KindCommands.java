@@ -108,6 +108,9 @@ record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadComma
     @Override
     public void remove(boolean purge) {
         remove(verb, workload.kind(), workload.id(), purge);
+        if (!purge) {
+            new VolumeCommands(verb, workload.kind().master()).reportKept(id());
+        }
     }
 
     static void remove(Verb verb, KindClient kind, String id, boolean purge) {

@@ -127,6 +127,13 @@ final class RestoreVerb extends AskingVerb {
         section("Changes on agents, which are kept", report.path("differences"), "agentId", "hostname", "description");
         section("Tasks newer than the backup", report.path("newerTasks"), "taskId", "hostname");
         section("Tasks that confirming will KILL", report.path("pendingKills"), "taskId", "hostname");
+        section("Work that will REPEAT", report.path("repeatedWork"), "kind", "id", "description");
+        volumes("Volumes that return to their workload", report.path("reattachedVolumes"));
+        volumes("Volumes that lose their owner, and are not deleted", report.path("unownedVolumes"));
+        volumes("Volumes that no longer exist", report.path("destroyedVolumes"));
+        report.path("unavailable")
+                .forEach(name -> warn("'%s' did not respond, so the report may lack its work and volumes."
+                        .formatted(name.asText())));
         section("Missing agents, whose tasks may be replaced", report.path("missingAgents"), "agentId", "hostname");
         section(
                 "Missing frameworks, to be torn down unless they subscribe",
@@ -141,6 +148,10 @@ final class RestoreVerb extends AskingVerb {
                         : "To edit apps and jobs first: moor restore --allow-edits" + sameMaster());
         say("To resume scheduling: moor restore --confirm "
                 + report.path("code").asText() + sameMaster());
+    }
+
+    private void volumes(String title, JsonNode rows) {
+        section(title, rows, "volumeId", "hostname", "role", "description");
     }
 
     private void section(String title, JsonNode rows, String... fields) {

@@ -11,7 +11,7 @@ final class RmVerb extends AskingVerb {
     @Parameters(paramLabel = "ID", description = "workload ID, or KIND:ID")
     private String id = "";
 
-    @Option(names = "--purge", description = "also delete the data that the workload's kind would keep")
+    @Option(names = "--purge", description = "also delete its persistent volumes at once")
     private boolean purge;
 
     @Option(names = "--detach", description = "do not wait while the workload is stopping")

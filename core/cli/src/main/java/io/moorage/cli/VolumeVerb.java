@@ -1,12 +1,13 @@
 package io.moorage.cli;
 
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.service.AgentResources;
 import io.moorage.cli.service.Agents;
 import io.moorage.cli.text.Words;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,9 +15,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "volume",
-        description = "Create, resize and destroy persistent volumes on an agent's reserved disk.",
+        description = "List, restore, create, resize and destroy persistent volumes.",
         footer = {
             "",
+            "list                    show every volume with its owner and size",
+            "restore SOURCE [APP]    give a kept volume, or all of a removed app, to an app or pod of its role",
+            "destroy SOURCE          delete a kept or unowned volume, or all of a removed workload",
             "create AGENT ROLE ID    create a volume from the role's reserved disk: --size MIB --path data",
             "grow AGENT ROLE ID      add reserved disk to a volume: --by MIB",
             "shrink AGENT ROLE ID    return part of a volume to the reservation: --by MIB",
@@ -24,6 +28,8 @@ import picocli.CommandLine.Parameters;
         })
 final class VolumeVerb extends AskingVerb {
     enum Action {
+        list,
+        restore,
         create,
         grow,
         shrink,
@@ -33,14 +39,11 @@ final class VolumeVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.create;
 
-    @Parameters(index = "1", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
-    private String agent = "";
-
-    @Parameters(index = "2", paramLabel = "ROLE", description = "role for which the disk is reserved")
-    private String role = "";
-
-    @Parameters(index = "3", paramLabel = "ID", description = "volume ID, unique per agent and role")
-    private String volume = "";
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ARGUMENT",
+            description = "see below; AGENT is an agent ID, ID suffix (A1) or hostname")
+    private List<String> arguments = new ArrayList<>();
 
     @Option(names = "--size", paramLabel = "MIB", description = "for create: volume size")
     private Optional<Double> size = Optional.empty();
@@ -60,24 +63,46 @@ final class VolumeVerb extends AskingVerb {
 
     @Override
     ExitCode run() {
+        int count = arguments.size();
+        if (action == Action.list && count == 0) {
+            new VolumeCommands(this, master()).list();
+        } else if (action == Action.restore && (count == 1 || count == 2)) {
+            new VolumeCommands(this, master())
+                    .restore(arguments.getFirst(), arguments.stream().skip(1).findFirst());
+        } else if (action == Action.destroy && count == 1) {
+            new VolumeCommands(this, master()).destroy(arguments.getFirst());
+        } else if (action != Action.list && action != Action.restore && count == 3) {
+            convert(arguments.get(0), arguments.get(1), arguments.get(2));
+        } else {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor volume %s'.".formatted(action),
+                    switch (action) {
+                        case list -> "It takes no arguments.";
+                        case restore -> "Specify SOURCE [APP].";
+                        case destroy -> "Specify SOURCE, or AGENT ROLE ID.";
+                        case create, grow, shrink -> "Specify AGENT ROLE ID.";
+                    },
+                    "Run 'moor volume --help' for usage.");
+        }
+        return ExitCode.OK;
+    }
+
+    private void convert(String agent, String role, String volume) {
         var agents = new Agents(master());
         String id = agents.find(agent);
         var has = new AgentResources(agents, id);
-        Answer answer = switch (action) {
-            case create -> has.create(role, volume, size(), path);
-            case grow -> has.resize(role, volume, action.name(), "addition", by());
-            case shrink -> has.resize(role, volume, action.name(), "subtraction", by());
-            case destroy -> has.destroy(role, volume);
-        };
-        answer(answer.json());
-        say(
-                switch (action) {
-                    case create -> "Agent '%s' now has volume '%s' for role '%s'.".formatted(id, volume, role);
-                    case grow -> "Grew volume '%s' by %s MiB.".formatted(volume, Words.number(by()));
-                    case shrink -> "Shrank volume '%s' by %s MiB.".formatted(volume, Words.number(by()));
-                    case destroy -> "Destroyed volume '%s'.".formatted(volume);
-                });
-        return ExitCode.OK;
+        if (action == Action.create) {
+            answer(has.create(role, volume, size(), path).json());
+            say("Agent '%s' now has volume '%s' for role '%s'.".formatted(id, volume, role));
+        } else if (action == Action.destroy) {
+            answer(has.destroy(role, volume).json());
+            say("Destroyed volume '%s'.".formatted(volume));
+        } else {
+            boolean grows = action == Action.grow;
+            answer(has.resize(role, volume, action.name(), grows ? "addition" : "subtraction", by())
+                    .json());
+            say("%s volume '%s' by %s MiB.".formatted(grows ? "Grew" : "Shrank", volume, Words.number(by())));
+        }
     }
 
     private double size() {
@@ -92,6 +117,6 @@ final class VolumeVerb extends AskingVerb {
         return FailedException.usage(
                 "Invalid arguments for 'moor volume %s'.".formatted(action),
                 why,
-                "moor volume %s %s %s %s %s 500".formatted(action, agent, role, volume, option));
+                "moor volume %s %s %s 500".formatted(action, String.join(" ", arguments), option));
     }
 }

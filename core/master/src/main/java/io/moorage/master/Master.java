@@ -1,5 +1,7 @@
 package io.moorage.master;
 
+import io.moorage.master.volumes.VolumeIndex;
+import io.moorage.master.http.VolumeRoutes;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
@@ -387,7 +389,10 @@ public final class Master implements AutoCloseable {
         new MembershipRoutes(membership, loop, authority, secrets.exchange()).mount(router);
         new SecretRoutes(secrets, loop, authority, tickets).mount(router);
         new MetricsRoutes(parts, chronicle, config.dataDir()).mount(router);
-        new BackupRoutes(parts, data.plugins()).mount(router);
+        var volumes = new VolumeIndex(vertx, loop, plugins, responses::ask);
+        volumes.start();
+        new VolumeRoutes(parts, volumes).mount(router);
+        new BackupRoutes(parts, data.plugins(), volumes).mount(router);
         usage.start(vertx, peers, router);
         new UsageReportRoutes(vertx, parts, usage.store(), usageReports).mount(router);
         new DiscoveryRoute(visible, peers, config.http().hostname()).mount(router);

@@ -39,6 +39,13 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     /** The path prefix of explain requests forwarded by the master. The plugin ID and workload ID follow it. */
     public static final String EXPLAIN_PATH = "/moorage/v1/explain/work/";
 
+    /**
+     * The path prefix of the master's requests about volumes; see {@link #answerVolumes}.
+     *
+     * @since 0.3
+     */
+    public static final String VOLUMES_PATH = "/moorage/internal/volumes/";
+
     /** A week, as Marathon's and Chronos' default. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofDays(7);
 
@@ -129,6 +136,16 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         return this instanceof AdmittedWorkloads stored ? stored.violationsFor(turn.caller()) : Map.of();
     }
 
+    /**
+     * Responds to the master's requests about persistent volumes, usually with {@code VolumeRoutes}. Without this, {@code
+     * moor volume} shows no workloads for the scheduler's volumes, and restoring a backup does not reattach newer ones.
+     *
+     * @since 0.3
+     */
+    protected Response answerVolumes(Turn turn, Request request) {
+        return Answer.message(404, "This scheduler does not report its volumes.");
+    }
+
     private Response explain(Turn turn, String rest) {
         var id = rest.substring(rest.indexOf('/') + 1); // the first segment is the plugin
         if (id.isEmpty()) {
@@ -147,6 +164,8 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
             if (request.path().startsWith(EXPLAIN_PATH)) {
                 turn.call(new Respond(
                         requested.requestId(), explain(turn, request.path().substring(EXPLAIN_PATH.length()))));
+            } else if (request.path().startsWith(VOLUMES_PATH)) {
+                turn.call(new Respond(requested.requestId(), answerVolumes(turn, request)));
             } else if (!takeRequest(turn, requested)) {
                 turn.call(new Respond(requested.requestId(), answer(turn, request)));
             }

@@ -1,5 +1,6 @@
 package io.moorage.engines;
 
+import io.moorage.workload.volume.VolumeRoutes;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -43,6 +44,11 @@ final class EnginesScheduler extends TurnScheduler implements StoredSpecs {
                             () -> Answer.message(404, "Unknown template. Use one of %s.".formatted(Templates.NAMES)));
         }
         return KindRoutes.answer(new EngineKind(clusters, controller), turn, request);
+    }
+
+    @Override
+    protected Response answerVolumes(Turn turn, Request request) {
+        return new VolumeRoutes(clusters.volumes(), clusters).answer(turn, request);
     }
 
     @Override

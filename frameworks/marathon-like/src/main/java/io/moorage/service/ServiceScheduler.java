@@ -1,5 +1,6 @@
 package io.moorage.service;
 
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
@@ -48,7 +49,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     private final Optional<String> leaderUrl;
     private final Optional<DefaultNetwork> defaultNetwork;
 
-    ServiceScheduler(Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork) {
+    ServiceScheduler(Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork, Duration volumeRetention) {
         this.defaultNetwork = defaultNetwork;
         var stored = new TreeMap<>(start.state());
         stored.remove(EventBus.STATE_KEY);
@@ -58,6 +59,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
                 StateLoader.load(stored),
                 framework,
                 Optional.ofNullable(start.config().get("master_region")));
+        engine.retainVolumesFor(volumeRetention);
         leaderUrl = Optional.ofNullable(start.config().get("leader_url"));
         discovery = new Discovery(engine, proxies);
         autoscaler = new Autoscaler(engine, decisions);
@@ -107,6 +109,11 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
         var headers = new HashMap<>(response.headers());
         headers.put("X-Marathon-Leader", leaderUrl.get());
         return new Response(response.status(), headers, response.body());
+    }
+
+    @Override
+    protected Response answerVolumes(Turn turn, Request request) {
+        return engine.volumeRoutes().answer(turn, request);
     }
 
     private Response route(Turn turn, Request request) {

@@ -1,5 +1,7 @@
 package io.moorage.service;
 
+import java.time.Duration;
+import io.moorage.workload.volume.DetachedVolumes;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
@@ -27,16 +29,22 @@ import org.pf4j.Extension;
 /** The extension by which the host finds this framework. */
 @Extension
 public final class ServiceSchedulerFactory implements SchedulerFactory, Configurable {
+    private static final Setting<Duration> VOLUME_RETENTION = Setting.duration(
+                    "volume_retention", "how long the persistent volumes of a removed app or pod are kept")
+            .withDefault(DetachedVolumes.RETENTION_DEFAULT.toHours() + "h");
+
     private Optional<DefaultNetwork> defaultNetwork = Optional.empty();
+    private Duration volumeRetention = DetachedVolumes.RETENTION_DEFAULT;
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(DefaultNetwork.SETTING);
+        return List.of(VOLUME_RETENTION, DefaultNetwork.SETTING);
     }
 
     @Override
     public void configure(Settings settings) {
         defaultNetwork = settings.get(DefaultNetwork.SETTING);
+        volumeRetention = settings.get(VOLUME_RETENTION);
     }
 
     @Override
@@ -51,7 +59,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
 
     @Override
     public Scheduler create(Start start) {
-        return new ServiceScheduler(start, describe().framework(), defaultNetwork);
+        return new ServiceScheduler(start, describe().framework(), defaultNetwork, volumeRetention);
     }
 
     @Override

@@ -2,6 +2,11 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.Map;
+import io.moorage.api.settings.Settings;
+import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.volume.VolumeNames;
 import io.moorage.api.Resources;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.cluster.Answer;
@@ -22,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("simulation")
 class ResidentWorldsTest {
     private static final String DB = "/v2/apps/db";
+    private static final String VOLUMES = TurnScheduler.VOLUMES_PATH;
     private static final String APP = """
             {'cmd':'one','cpus':3,'instances':2,'constraints':[['hostname','UNIQUE']],
              'container':{'volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':64}}]}}""";
@@ -48,7 +54,7 @@ class ResidentWorldsTest {
     }
 
     @Test
-    void shouldKeepDataWhenScaledDownAndDeleteItOnWipeAndRemoval() {
+    void shouldKeepDataWhenScaledDownAndDeleteItOnWipeAndPurge() {
         send("PUT", DB, APP);
         var used = usedVolumes();
 
@@ -67,8 +73,7 @@ class ResidentWorldsTest {
                 .containsAnyElementsOf(used)
                 .isEqualTo(volumesOnDisk());
 
-        assertThat(cluster.delete("/moorage/v1/workloads/service/db").body()).contains("--purge");
-        send("DELETE", DB, "");
+        send("DELETE", "/moorage/v1/workloads/service/db?purge=true", "");
         assertThat(reserved()).isEqualTo(Resources.NONE);
         assertThat(volumesOnDisk()).isEmpty();
     }
@@ -112,6 +117,149 @@ class ResidentWorldsTest {
         assertThat(volumesOnDisk()).hasSize(1).isNotEqualTo(data);
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepOnlyTheDiskOfARemovedAppThroughRandomFaults(long seed) {
+        cluster = start(seed);
+        send("PUT", DB, APP);
+        var data = usedVolumes();
+
+        cluster.delete(DB);
+        cluster.weather(Duration.ofMinutes(2));
+        assertThat(reserved()).isEqualTo(Resources.of(0, 0, 128));
+        assertThat(keptUntil()).isBetween(inHours(23), inHours(24));
+
+        send("PUT", DB, APP);
+        assertThat(usedVolumes()).hasSize(2).doesNotContainAnyElementsOf(data);
+        var empty = usedVolumes();
+        send("POST", VOLUMES + "restore", naming(data, "/db"));
+        assertThat(usedVolumes()).isEqualTo(data);
+        assertThat(volumesOnDisk()).hasSize(4).containsAll(empty);
+    }
+
+    @Test
+    void shouldDeleteKeptVolumesAfterTheConfiguredTimeInWhichAMasterRan() {
+        var factory = new ServiceSchedulerFactory();
+        factory.configure(Settings.of(factory.settings(), Map.of("volume_retention", "30m")));
+        cluster = SimulatedCluster.hosting(factory, 1);
+        List.of("a", "b").forEach(cluster::addAgent);
+        send("PUT", DB, APP);
+        send("DELETE", DB, "");
+
+        // A scheduler cannot tell a clock that jumped from an outage.
+        cluster.killMaster();
+        cluster.advance(Duration.ofMinutes(35));
+        cluster.startMaster();
+        cluster.advance(Duration.ofMinutes(10));
+        cluster.changeLeader();
+        cluster.advance(Duration.ofMinutes(8));
+        assertThat(volumesOnDisk()).hasSize(2);
+
+        cluster.advance(Duration.ofMinutes(3));
+        assertThat(volumesOnDisk()).isEmpty();
+        assertThat(reserved()).isEqualTo(Resources.NONE);
+    }
+
+    @Test
+    void shouldReattachVolumesWhenARemovalIsUndone() {
+        send("PUT", DB, APP);
+        var data = usedVolumes();
+        // The deployment stays open while the task cannot be killed.
+        var slow = cluster.tasks().getFirst().agent();
+        slow.losePower();
+
+        var removal = cluster.delete(DB).json().path("deploymentId").asText();
+        assertThat(cluster.delete("/v2/deployments/" + removal).status()).isEqualTo(200);
+        slow.comeBack();
+        cluster.settle();
+
+        assertThat(usedVolumes()).isEqualTo(data).isEqualTo(volumesOnDisk());
+    }
+
+    @Test
+    void shouldReattachTheVolumesOfTheVersionToWhichAGroupReturns() {
+        var group = "/v2/groups/g";
+        var withApp = "{'apps':[%s]}".formatted(APP.replaceFirst("[{]", "{'id':'db',"));
+        var first = send("PUT", group, withApp).json().path("version").asText();
+        var data = volumesOnDisk();
+        send("PUT", group, "{'apps':[]}");
+        send("PUT", group, withApp);
+        send("PUT", group, "{'apps':[]}");
+        assertThat(volumesOnDisk()).hasSize(4);
+
+        send("PUT", group, "{'version':'%s'}".formatted(first));
+        assertThat(usedVolumes("/v2/apps/g/db")).isEqualTo(data);
+
+        send("DELETE", group + "?wipe=true", "");
+        assertThat(volumesOnDisk()).hasSize(2).doesNotContainAnyElementsOf(data);
+    }
+
+    @Test
+    void shouldKeepVolumesWhenTheCreatingDeploymentIsRolledBack() {
+        var creation = send("PUT", DB, APP.replace("'instances':2", "'instances':4"));
+        var data = usedVolumes();
+
+        send("DELETE", "/v2/deployments/" + creation.json().path("deploymentId").asText(), "");
+
+        assertThat(cluster.tasks()).isEmpty();
+        assertThat(volumesOnDisk()).hasSize(3).isEqualTo(data);
+    }
+
+    @Test
+    void shouldGiveAKeptVolumeOnlyToASuitableAppOfItsRole() {
+        send("PUT", DB, APP.replace("'cpus':3", "'role':'red'"));
+        var data = usedVolumes();
+        assertThat(request("POST", VOLUMES + "destroy", naming(data, "")).body()).contains("belong to '/db'");
+        send("DELETE", DB, "");
+        send("PUT", "/v2/apps/path", APP.replace("'cpus':3", "'role':'red'").replace("'data'", "'other'"));
+        assertThat(request("POST", VOLUMES + "restore", naming(data, "/path")).body()).contains("paths [data]");
+        send("POST", VOLUMES + "restore", naming(data, "/db"));
+
+        send("PUT", DB, APP.replace("'cpus':3", "'role':'blue'"));
+        assertThat(usedVolumes()).hasSize(2).doesNotContainAnyElementsOf(data);
+        assertThat(request("POST", VOLUMES + "restore", naming(data, "/db")).body()).contains("not in role 'red'");
+
+        send("DELETE", DB, "");
+        send("PUT", DB, APP.replace("'cpus':3", "'role':'red'"));
+        assertThat(usedVolumes()).isEqualTo(data);
+    }
+
+    @Test
+    void shouldReturnToTheVolumeThatWasUsedLast() {
+        send("PUT", DB, APP);
+        var first = cluster.get(DB + "/tasks").json().path("tasks").valueStream()
+                .filter(task -> task.findValue("persistenceId").asText().startsWith("db_0"))
+                .findFirst()
+                .orElseThrow();
+        send("DELETE", DB + "/tasks/" + first.path("id").asText() + "?scale=true", "");
+        var current = usedVolumes();
+
+        send("PUT", DB, "{'instances':0}");
+        cluster.restartScheduler();
+        cluster.settle();
+        send("PUT", DB, "{'instances':1}");
+
+        assertThat(usedVolumes()).hasSize(1).isEqualTo(current);
+    }
+
+    private static String naming(Set<String> volumes, String workload) {
+        return volumes.stream()
+                .map(id -> "'" + VolumeNames.bindingId(id).orElseThrow() + "'")
+                .collect(Collectors.joining(",", "{'workload':'" + workload + "','ids':[", "]}"));
+    }
+
+    private Instant keptUntil() {
+        return Instant.parse(cluster.get(VOLUMES + "list").json().findValue("keptUntil").asText());
+    }
+
+    private Instant inHours(int hours) {
+        return cluster.now().plus(Duration.ofHours(hours));
+    }
+
+    private Answer request(String method, String path, String body) {
+        return cluster.request(method, path, body.replace('\'', '"'));
+    }
+
     private static SimulatedCluster start(long seed) {
         var started = SimulatedCluster.hosting(new ServiceSchedulerFactory(), seed);
         List.of("a", "b", "c").forEach(started::addAgent);
@@ -120,14 +268,18 @@ class ResidentWorldsTest {
     }
 
     private Answer send(String method, String path, String body) {
-        var answer = cluster.request(method, path, body.replace('\'', '"'));
+        var answer = request(method, path, body);
         assertThat(answer.status()).as(answer.body()).isLessThan(300);
         cluster.settle();
         return answer;
     }
 
     private Set<String> usedVolumes() {
-        return Set.copyOf(cluster.get(DB + "/tasks").json().findValuesAsText("persistenceId"));
+        return usedVolumes(DB);
+    }
+
+    private Set<String> usedVolumes(String app) {
+        return Set.copyOf(cluster.get(app + "/tasks").json().findValuesAsText("persistenceId"));
     }
 
     private Set<String> volumesOnDisk() {

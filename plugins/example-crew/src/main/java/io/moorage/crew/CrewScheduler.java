@@ -1,6 +1,8 @@
 package io.moorage.crew;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Turn;
@@ -76,6 +78,11 @@ final class CrewScheduler extends KindScheduler {
     public void remove(Change change) {
         crews.remove(change.id());
         gangs.remove(change.turn(), change.id(), change.purge());
+    }
+
+    @Override
+    protected Response answerVolumes(Turn turn, Request request) {
+        return gangs.answerVolumes(turn, request);
     }
 
     @Override

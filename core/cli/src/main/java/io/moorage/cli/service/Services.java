@@ -107,8 +107,8 @@ public final class Services {
         return master.post(MasterClient.path("/v2/deployments", open.id(), command) + force(force), Optional.empty());
     }
 
-    public Answer remove(String id) {
-        return master.delete(MasterClient.path(APPS, id));
+    public Answer remove(String id, boolean wipe) {
+        return master.delete(MasterClient.path(APPS, id) + (wipe ? "?wipe=true" : ""));
     }
 
     public Answer killAll(String id) {

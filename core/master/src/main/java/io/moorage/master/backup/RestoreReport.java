@@ -1,5 +1,12 @@
 package io.moorage.master.backup;
 
+import io.moorage.api.PluginId;
+import io.moorage.master.lists.WorkloadIndex;
+import io.moorage.master.lists.WorkloadRow;
+import io.moorage.master.volumes.RestoredVolumes;
+import io.moorage.master.volumes.VolumeSurvey;
+import java.util.Set;
+import java.util.stream.Stream;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.TaskKey;
@@ -15,6 +22,8 @@ import java.util.function.Predicate;
 
 /** The differences between a restored cluster and its backup, and what a confirmation would do. */
 public final class RestoreReport {
+    private static final Set<String> FINISHED = Set.of("succeeded", "failed", "stopping");
+
     private final ClusterState state;
 
     private RestoreReport(ClusterState state) {
@@ -37,8 +46,36 @@ public final class RestoreReport {
     }
 
     /** Returns the whole report, for administrators. */
-    public static JsonObject of(ClusterState state) {
-        return state.decided().hold().map(new RestoreReport(state)::details).orElseGet(() -> summary(state));
+    public static JsonObject of(VolumeSurvey volumes, WorkloadIndex.Result workloads) {
+        var state = volumes.state();
+        var hold = state.decided().hold();
+        if (hold.isEmpty()) {
+            return summary(state);
+        }
+        var json = new RestoreReport(state).details(hold.get());
+        RestoredVolumes.addTo(json, volumes, workloads.rows());
+        return json.put("repeatedWork", repeatedWork(workloads.rows()))
+                .put(
+                        "unavailable",
+                        Stream.concat(
+                                        workloads.unavailable().stream(),
+                                        volumes.unavailable().stream().map(PluginId::value))
+                                .distinct()
+                                .toList());
+    }
+
+    /** Services keep running and cron skips its past slots. A batch job repeats whatever it started after the backup. */
+    private static List<JsonObject> repeatedWork(List<WorkloadRow> workloads) {
+        return workloads.stream()
+                .filter(row -> row.kind().equals("batch") && !FINISHED.contains(row.status()))
+                .map(row -> JsonObject.of(
+                        "kind", row.kind(),
+                        "id", row.id(),
+                        "role", row.role().value(),
+                        "description",
+                                "%d of %d tasks are known to have succeeded; any others that started after the backup run again"
+                                        .formatted(row.ready(), row.desired())))
+                .toList();
     }
 
     private JsonObject details(RestoreHold hold) {

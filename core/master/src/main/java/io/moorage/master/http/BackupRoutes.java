@@ -1,5 +1,7 @@
 package io.moorage.master.http;
 
+import io.moorage.master.volumes.VolumeIndex;
+import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.master.backup.BackupFile;
@@ -25,10 +27,12 @@ public final class BackupRoutes {
 
     private final NativeRoutes.Parts parts;
     private final Path plugins;
+    private final VolumeIndex volumes;
     private final ReadBarrier barrier;
     private final AtomicBoolean writing = new AtomicBoolean();
 
-    public BackupRoutes(NativeRoutes.Parts parts, Path plugins) {
+    public BackupRoutes(NativeRoutes.Parts parts, Path plugins, VolumeIndex volumes) {
+        this.volumes = volumes;
         this.parts = parts;
         this.plugins = plugins;
         barrier = new ReadBarrier(parts.loop(), Answers::later);
@@ -50,11 +54,35 @@ public final class BackupRoutes {
         router.post(RESTORE + "/allow-edits")
                 .handler(context -> parts.tickets().submit(context, Command.AllowRestoreEdits::new));
         router.post(RESTORE + "/confirm")
-                .handler(context -> parts.tickets()
-                        .submit(
-                                context,
-                                ticket -> new Command.ConfirmRestore(
-                                        ticket, context.request().getParam("code", ""))));
+                .handler(this::confirm);
+    }
+
+    /** The schedulers learn of newer volumes before their first offer, so that no instance starts without its own. */
+    private void confirm(RoutingContext context) {
+        var code = context.request().getParam("code", "");
+        var caller = Caller.of(context);
+        Runnable submit = () -> parts.tickets().submit(context, ticket -> new Command.ConfirmRestore(ticket, code));
+        var published = parts.loop().published();
+        if (!published.leads()) {
+            Answers.later(context, "This master is not the leader.");
+        } else if (!published.state().decided().held() || !parts.visible().authority().managesBackups(caller) || !code.equals(RestoreHold.confirmationCode(published.state()))) {
+            submit.run();
+        } else {
+            parts.workloads()
+                    .read(caller)
+                    .compose(workloads -> volumes.reattach(workloads.rows()))
+                    .onFailure(error -> Answers.later(context, "Cannot reattach the volumes: " + error.getMessage()))
+                    .onSuccess(awaited -> {
+                        if (awaited.isEmpty()) {
+                            submit.run();
+                        } else {
+                            Answers.later(
+                                    context,
+                                    "Cannot reattach the volumes: plugin '%s' is not responding."
+                                            .formatted(awaited.getFirst().value()));
+                        }
+                    });
+        }
     }
 
     private void asAdministrator(RoutingContext context, ReadBarrier.Content content, Consumer<ClusterState> action) {
@@ -75,11 +103,18 @@ public final class BackupRoutes {
                 () -> action.accept(Visible.pinned(context).orElseThrow().state()));
     }
 
-    private static void report(RoutingContext context, ClusterState state) {
-        context.vertx()
-                .executeBlocking(() -> RestoreReport.of(state), false)
+    private void report(RoutingContext context, ClusterState state) {
+        if (!state.decided().held()) {
+            Answers.json(context, 200, RestoreReport.summary(state));
+            return;
+        }
+        parts.workloads()
+                .read(Caller.of(context))
+                .compose(workloads -> volumes.survey()
+                        .compose(survey ->
+                                context.vertx().executeBlocking(() -> RestoreReport.of(survey, workloads), false)))
                 .onSuccess(json -> Answers.json(context, 200, json))
-                .onFailure(context::fail);
+                .onFailure(error -> Answers.later(context, "Cannot write the report: " + error.getMessage()));
     }
 
     private void download(RoutingContext context, ClusterState state) {

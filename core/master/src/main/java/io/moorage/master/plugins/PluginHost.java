@@ -253,6 +253,11 @@ public final class PluginHost implements AutoCloseable {
         return explaining(path).or(() -> paths.plugin(path)).map(PluginAnswers::new);
     }
 
+    /** Returns the plugin with this ID, for a request of the master's own. */
+    public Optional<Answerer> answerer(PluginId id) {
+        return Optional.ofNullable(byId.get(id.value())).map(PluginAnswers::new);
+    }
+
     /** Whether it is certain that no plugin serves the path. False while plugins are loading or shutting down. */
     public boolean isUnclaimed(String path) {
         boolean loaded = led.leads()

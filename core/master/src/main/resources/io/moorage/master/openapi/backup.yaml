@@ -63,6 +63,23 @@ components:
                   - {type: object, required: [description], properties: {description: {type: string}}}
             newerTasks: {type: array, items: {$ref: '#/components/schemas/RestoredTask'}}
             pendingKills: {type: array, items: {$ref: '#/components/schemas/RestoredTask'}}
+            reattachedVolumes: {type: array, items: {$ref: '#/components/schemas/RestoredVolume'}}
+            unownedVolumes: {type: array, items: {$ref: '#/components/schemas/RestoredVolume'}}
+            destroyedVolumes: {type: array, items: {$ref: '#/components/schemas/RestoredVolume'}}
+            repeatedWork:
+              type: array
+              items:
+                type: object
+                required: [kind, id, role, description]
+                properties:
+                  kind: {type: string}
+                  id: {type: string}
+                  role: {type: string}
+                  description: {type: string}
+            unavailable:
+              description: The kinds and plugins that did not respond, whose work and volumes the report may lack.
+              type: array
+              items: {type: string}
             missingFrameworks:
               type: array
               items:
@@ -77,6 +94,16 @@ components:
       properties:
         agentId: {type: string}
         hostname: {type: string}
+    RestoredVolume:
+      allOf:
+        - {$ref: '#/components/schemas/RestoredAgent'}
+        - type: object
+          required: [volumeId, role, workload, description]
+          properties:
+            volumeId: {type: string}
+            role: {type: string}
+            workload: {type: string}
+            description: {type: string}
     RestoredTask:
       allOf:
         - {$ref: '#/components/schemas/RestoredAgent'}

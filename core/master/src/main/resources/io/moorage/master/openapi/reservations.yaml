@@ -103,8 +103,84 @@ paths:
                 subtraction: {type: number, description: In MiB.}
       responses:
         '200': {$ref: '#/components/responses/Committed'}
+  /lists/volumes:
+    get:
+      operationId: pageVolumes
+      summary: List one page of persistent volumes
+      parameters:
+        - $ref: '#/components/parameters/ListSearch'
+        - $ref: '#/components/parameters/ListStatus'
+        - $ref: '#/components/parameters/ListSort'
+        - $ref: '#/components/parameters/ListOffset'
+        - $ref: '#/components/parameters/ListLimit'
+        - {name: role, in: query, description: 'A role, with its sub-roles.', schema: {type: string}}
+        - {name: workload, in: query, description: A workload ID., schema: {type: string}}
+        - {name: agentId, in: query, description: An agent ID., schema: {type: string}}
+      responses:
+        '200':
+          description: The page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/VolumePage'}}}
+  /volumes/restore:
+    post:
+      operationId: restoreVolumes
+      summary: Give kept or unowned volumes to an app or pod of their role
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [volumes, workload]
+              properties:
+                volumes: {type: array, items: {type: string}}
+                workload: {type: string, description: 'If it does not exist, it gets the volumes when it is created.'}
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
+  /volumes/destroy:
+    post:
+      operationId: destroyKeptVolumes
+      summary: Delete kept or unowned volumes and their data
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [volumes]
+              properties:
+                volumes: {type: array, items: {type: string}}
+      responses:
+        '200': {$ref: '#/components/responses/Committed'}
 components:
   schemas:
+    VolumePage:
+      allOf:
+        - {$ref: '#/components/schemas/ListPage'}
+        - type: object
+          required: [items, unavailable]
+          properties:
+            items: {type: array, items: {$ref: '#/components/schemas/VolumeRow'}}
+            unavailable: {type: array, items: {type: string}, description: The plugins that did not list their volumes.}
+    VolumeRow:
+      type: object
+      required: [id, agentId, hostname, role, path, sizeMib, status, workload, owner]
+      properties:
+        id: {type: string}
+        agentId: {type: string}
+        hostname: {type: string}
+        role: {type: string}
+        path: {type: string}
+        sizeMib: {type: number, description: The reserved size.}
+        status: {type: string, enum: [in-use, idle, kept, unowned, deleting]}
+        workload: {type: string, description: The workload that has or had it; may be empty.}
+        owner: {type: string, description: 'The workload, else the framework, else the principal that created it.'}
+        plugin: {type: string}
+        frameworkId: {type: string}
+        taskId: {type: string}
+        detachedAt: {type: string, format: date-time, description: The same for all volumes of one removal.}
+        keptUntil: {type: string, format: date-time, description: The earliest time of its deletion.}
+        adoptable: {type: boolean, description: Whether the workload gets it when it is created.}
+        replaced: {type: boolean, description: Whether another volume was restored in its place.}
     MesosResources:
       description: Reserved or otherwise special resources, in Mesos' JSON format.
       type: array

@@ -65,6 +65,7 @@ public final class GangPlacer {
             throw new IllegalArgumentException(
                     "Gang '%s' has volumes. Create the placer with PersistentVolumes.".formatted(gang.id()));
         }
+        gang.members().forEach(member -> member.volumes().ifPresent(volumes.detached()::adopt));
         var queue = queues.computeIfAbsent(gang.role(), role -> new GangQueue(volumes, launcher));
         if (!queue.contains(gang.id())) {
             cancel(turn, gang.id()); // It may be waiting in another role.

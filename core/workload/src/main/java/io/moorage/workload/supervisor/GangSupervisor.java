@@ -1,5 +1,9 @@
 package io.moorage.workload.supervisor;
 
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.workload.volume.VolumeOwner;
+import io.moorage.workload.volume.VolumeRoutes;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
@@ -146,6 +150,15 @@ public final class GangSupervisor {
         return report;
     }
 
+    /**
+     * Responds to a request of {@link io.moorage.workload.TurnScheduler#answerVolumes}.
+     *
+     * @since 0.3
+     */
+    public Response answerVolumes(Turn turn, Request request) {
+        return new VolumeRoutes(volumes, new Owner()).answer(turn, request);
+    }
+
     /** Handles any event other than an HTTP request. */
     public void on(Turn turn, SchedulerEvent event) {
         placer.on(turn, event);
@@ -228,6 +241,18 @@ public final class GangSupervisor {
 
     private static Role role(List<Member> members) {
         return members.getFirst().spec().claim().role();
+    }
+
+    private final class Owner implements VolumeOwner {
+        @Override
+        public boolean exists(String workload) {
+            return wanted.containsKey(workload);
+        }
+
+        @Override
+        public void volumesChanged() {
+            changed.addAll(wanted.keySet());
+        }
     }
 
     private final class Planner implements EventDispatcher.Planner {

@@ -31,14 +31,28 @@ final class Bindings {
     private static final String CREATE = "create-volumes.";
     private static final String DESTROY = "destroy-volumes.";
 
+    /** Starts the key of a detached binding, so that an earlier release gives it to no instance. */
+    private static final String DETACHED = "moorage.detached:";
+
     private final StateTable<Row> table;
+    private final StateTable<DetachedVolume> detached;
+    private final SortedMap<String, DetachedVolume> adoptable = new TreeMap<>();
+    /** The detached bindings that are destroyed when they are next offered. Until then they can be restored. */
+    private final Set<String> expired = new HashSet<>();
+
     private final SortedMap<String, VolumeBinding> byKey = new TreeMap<>();
     private final SortedMap<String, VolumeBinding> cleaning = new TreeMap<>();
     private final Set<Role> grown = new HashSet<>();
     private final RoleUse roles;
 
-    /** A binding, which can be released or destroyed before its creation is confirmed. */
-    private record Row(VolumeBinding binding, boolean confirmed) {}
+    private long lastUse;
+
+    /**
+     * A binding, which can be released or destroyed before its creation is confirmed.
+     *
+     * @param lastUse a sequence number that is larger for a binding that was in use more recently
+     */
+    private record Row(VolumeBinding binding, boolean confirmed, long lastUse) {}
 
     Bindings(StateStore store, RoleUse roles) {
         this.roles = roles;
@@ -48,7 +62,111 @@ final class Bindings {
                     "Cannot read the volume records %s, so instances could start without their data. Restore a backup."
                             .formatted(table.unreadable().keySet()));
         }
-        table.all().values().forEach(row -> index(row.binding()));
+        detached = store.table(PersistentVolumes.TABLE + ".detached", DetachedVolume.class);
+        for (var row : table.all().values()) {
+            index(row.binding());
+            lastUse = Math.max(lastUse, row.lastUse());
+        }
+        // An earlier release removes a binding without its detached record.
+        List.copyOf(detached.all().keySet()).stream()
+                .filter(id -> byId(id).isEmpty())
+                .forEach(detached::remove);
+        detached.all().values().stream()
+                .filter(DetachedVolume::adoptable)
+                .forEach(record -> adoptable.put(record.id(), record));
+    }
+
+    List<VolumeBinding> all() {
+        return table.all().values().stream().map(Row::binding).toList();
+    }
+
+    SortedMap<String, DetachedVolume> detached() {
+        return detached.all();
+    }
+
+    List<DetachedVolume> adoptable() {
+        return List.copyOf(adoptable.values());
+    }
+
+    boolean isAttached(VolumeBinding binding) {
+        return binding.state() != State.DESTROYING && !binding.key().startsWith(DETACHED);
+    }
+
+    boolean isConfirmed(String id) {
+        return table.get(id).filter(Row::confirmed).isPresent();
+    }
+
+    boolean isExpired(String id) {
+        return expired.contains(id);
+    }
+
+    long lastUse(String id) {
+        return table.get(id).map(Row::lastUse).orElse(0L);
+    }
+
+    void markUsed(String id) {
+        table.get(id).ifPresent(row -> table.put(id, new Row(row.binding(), row.confirmed(), ++lastUse)));
+    }
+
+    /** Starts to unreserve everything but the volumes. */
+    void release(VolumeBinding binding) {
+        if (binding.state() == State.BOUND || binding.state() == State.CREATING) {
+            put(binding.in(State.RELEASING));
+            markUsed(binding.id());
+        }
+    }
+
+    void destroy(VolumeBinding binding) {
+        if (binding.state() == State.LOST) {
+            remove(binding);
+        } else {
+            clearDetached(binding.id());
+            put(binding.in(State.DESTROYING));
+        }
+    }
+
+    void detach(VolumeBinding binding, DetachedVolume record) {
+        release(binding);
+        put(byId(binding.id()).orElseThrow().with(DETACHED + binding.id(), binding.volumes()));
+        update(record);
+    }
+
+    void addFound(VolumeBinding binding, DetachedVolume record) {
+        put(binding.with(DETACHED + binding.id(), binding.volumes()), true);
+        update(record);
+    }
+
+    void attach(String id, String key, List<VolumeSpec> volumes) {
+        clearDetached(id);
+        put(byId(id).orElseThrow().with(key, volumes));
+    }
+
+    void update(DetachedVolume record) {
+        setExpired(record.id(), false);
+        detached.put(record.id(), record);
+        adoptable.remove(record.id());
+        if (record.adoptable()) {
+            adoptable.put(record.id(), record);
+        }
+    }
+
+    void expire(String id) {
+        setExpired(id, true);
+    }
+
+    private void setExpired(String id, boolean now) {
+        if (now ? expired.add(id) : expired.remove(id)) {
+            byId(id).ifPresent(binding -> {
+                unindex(binding);
+                index(binding);
+            });
+        }
+    }
+
+    private void clearDetached(String id) {
+        setExpired(id, false);
+        adoptable.remove(id);
+        detached.remove(id);
     }
 
     SortedMap<String, VolumeBinding> byKey() {
@@ -76,21 +194,22 @@ final class Bindings {
 
     private void put(VolumeBinding binding, boolean confirmed) {
         byId(binding.id()).ifPresent(this::unindex);
-        table.put(binding.id(), new Row(binding, confirmed));
+        table.put(binding.id(), new Row(binding, confirmed, lastUse(binding.id())));
         index(binding);
     }
 
     void remove(VolumeBinding binding) {
+        clearDetached(binding.id());
         unindex(binding);
         table.remove(binding.id());
         grown.add(binding.role());
     }
 
     private void index(VolumeBinding binding) {
-        if (binding.state() != State.DESTROYING) {
+        if (isAttached(binding)) {
             byKey.put(binding.key(), binding);
         }
-        if (binding.state() == State.DESTROYING || binding.state() == State.RELEASING) {
+        if (binding.state() == State.DESTROYING || binding.state() == State.RELEASING || isExpired(binding.id())) {
             cleaning.put(binding.id(), binding);
             roles.add(binding.role());
             grown.add(binding.role());
@@ -150,12 +269,11 @@ final class Bindings {
     }
 
     void agentGone(AgentId agentId) {
-        var affected = table.all().values().stream()
-                .map(Row::binding)
+        var affected = all().stream()
                 .filter(binding -> binding.agentId().equals(agentId))
                 .toList();
         for (var binding : affected) {
-            if (binding.state() == State.DESTROYING) {
+            if (!isAttached(binding)) {
                 remove(binding);
             } else {
                 put(binding.in(State.LOST));

@@ -1,5 +1,7 @@
 package io.moorage.workload.volume;
 
+import java.util.Comparator;
+import java.util.Map;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
@@ -32,7 +34,8 @@ import java.util.stream.Collectors;
 
 /**
  * The persistent volumes of a framework's instances. An instance's first launch creates its volumes and reserves its
- * task's scalar resources; later launches go to the same agent. Only {@link #destroy} deletes data.
+ * task's scalar resources; later launches go to the same agent. Only {@link #destroy} and the end of a
+ * {@link DetachedVolumes retention period} delete data.
  *
  * <p>A {@code GangPlacer} drives this class by itself. With an {@link OfferRound}, pass events to {@link #on} and offers
  * through {@link #cleanUp}, match with {@link #deciders}, launch with {@link #attach}, and end each turn with
@@ -48,6 +51,7 @@ public final class PersistentVolumes {
 
     private final Bindings bindings;
     private final Reservations reservations;
+    private final DetachedVolumes detached;
 
     /**
      * Loads the bindings.
@@ -58,6 +62,41 @@ public final class PersistentVolumes {
     public PersistentVolumes(String framework, StateStore store, RoleUse roles) {
         bindings = new Bindings(store, roles);
         reservations = new Reservations(framework);
+        detached = new DetachedVolumes(bindings, store);
+    }
+
+    /**
+     * Returns the volumes that belong to no instance.
+     *
+     * @since 0.3
+     */
+    public DetachedVolumes detached() {
+        return detached;
+    }
+
+    /**
+     * Returns the order in which interchangeable instances should reuse volumes: those with the newest data first.
+     *
+     * @since 0.3
+     */
+    public Comparator<VolumeBinding> mostRecentFirst() {
+        return Comparator.<VolumeBinding>comparingLong(binding -> binding.state() == State.KEPT || binding.state() == State.RELEASING
+                        ? bindings.lastUse(binding.id())
+                        : Long.MAX_VALUE)
+                .reversed();
+    }
+
+    /**
+     * Puts a binding that is not in use first in {@link #mostRecentFirst}.
+     *
+     * @since 0.3
+     */
+    public void prefer(String id) {
+        bindings.markUsed(id);
+    }
+
+    Bindings bindings() {
+        return bindings;
     }
 
     /** Returns the role, or {@link #DEFAULT_ROLE} in place of {@code *}. */
@@ -92,20 +131,12 @@ public final class PersistentVolumes {
 
     /** Keeps the instance's data for a later launch, and unreserves its other resources once its task is terminal. */
     public void keep(String key) {
-        find(key)
-                .filter(binding -> binding.state() == State.BOUND || binding.state() == State.CREATING)
-                .ifPresent(binding -> bindings.put(binding.in(State.RELEASING)));
+        find(key).ifPresent(bindings::release);
     }
 
     /** Deletes the instance's data once its task is terminal. The next launch with this key gets new volumes. */
     public void destroy(String key) {
-        find(key).ifPresent(binding -> {
-            if (binding.state() == State.LOST) {
-                bindings.remove(binding);
-            } else {
-                bindings.put(binding.in(State.DESTROYING));
-            }
-        });
+        find(key).ifPresent(bindings::destroy);
     }
 
     /** Observes an event. Call it for every event. */
@@ -129,6 +160,7 @@ public final class PersistentVolumes {
 
     /** Calls {@link OfferDemand#settle} with the given roles and those that need offers for cleanup. */
     public void settle(Turn turn, OfferDemand demand, Set<Role> ready, Set<Role> grown) {
+        detached.settle(turn);
         var allReady = new HashSet<>(ready);
         allReady.addAll(readyRoles());
         var allGrown = new HashSet<>(grown);
@@ -159,7 +191,8 @@ public final class PersistentVolumes {
             if (volumes.isEmpty()) {
                 continue;
             }
-            if (binding.state() == State.DESTROYING) {
+            if (binding.state() == State.DESTROYING || bindings.isExpired(binding.id())) {
+                bindings.destroy(binding);
                 offer.convert(Bindings.destroy(binding, volumes));
             } else if (reservations
                     .reservedFor(binding.id()::equals, offer.remaining())
@@ -255,13 +288,13 @@ public final class PersistentVolumes {
      */
     public TaskInfo attach(Turn turn, VolumeRequest request, AgentOffer offer, TaskInfo task) {
         var binding =
-                find(request.key()).map(known -> known.in(State.BOUND)).orElseGet(() -> create(turn, request, offer));
+                find(request.key()).map(known -> new VolumeBinding(known.id(), known.key(), known.role(), known.agentId(), location(offer), known.volumes(), State.BOUND)).orElseGet(() -> create(turn, request, offer));
         bindings.put(binding);
         reservations.unreserve(binding.id()::equals, offer);
         var resources = binding.volumesIn(offer.remaining());
         for (var resource : request.claim().usable(offer.remaining()).find(task.resources()).orElseThrow().stream()
                 .toList()) {
-            resources = resources.with(reservations.reserve(binding, resource, offer));
+            resources = resources.with(reservations.reserve(binding, resource, offer, turn.now()));
         }
         return task.with(resources);
     }
@@ -283,18 +316,18 @@ public final class PersistentVolumes {
                 ExecutorInfo.builtIn(group.executor().executorId(), left), tasks);
     }
 
-    private VolumeBinding create(Turn turn, VolumeRequest request, AgentOffer offer) {
-        var id = "%.80s-%s%s"
-                .formatted(
-                        request.key().replaceAll("[^\\w-]", "_"),
-                        turn.entropy().hex(),
-                        turn.entropy().hex());
+    private static Map<String, String> location(AgentOffer offer) {
         var location = new HashMap<>(offer.attributes());
         location.put(AgentOffer.HOSTNAME, offer.host());
+        return location;
+    }
+
+    private VolumeBinding create(Turn turn, VolumeRequest request, AgentOffer offer) {
+        var id = VolumeNames.newId(request.key(), turn.entropy());
         var binding = new VolumeBinding(
-                id, request.key(), offer.role(), offer.agentId(), location, request.volumes(), State.CREATING);
+                id, request.key(), offer.role(), offer.agentId(), location(offer), request.volumes(), State.CREATING);
         offer.convert(Bindings.create(
-                binding, reservations.reserveDisks(binding, Reservations.chooseDisks(request, offer), offer)));
+                binding, reservations.reserveDisks(binding, Reservations.chooseDisks(request, offer), offer, turn.now())));
         return binding;
     }
 }

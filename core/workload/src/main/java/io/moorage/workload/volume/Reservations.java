@@ -1,5 +1,6 @@
 package io.moorage.workload.volume;
 
+import java.time.Instant;
 import io.moorage.api.Disk;
 import io.moorage.api.Reservation;
 import io.moorage.api.Resource;
@@ -20,8 +21,6 @@ import java.util.function.Predicate;
 
 /** The resource arithmetic of one framework's instance reservations, which are labelled with their binding's ID. */
 final class Reservations {
-    private static final String FRAMEWORK_LABEL = "moorage.framework";
-
     private final String framework;
 
     Reservations(String framework) {
@@ -32,7 +31,7 @@ final class Reservations {
     Optional<String> bindingId(ResourceKind kind) {
         return kind.reservation()
                 .map(Reservation::labels)
-                .filter(labels -> framework.equals(labels.get(FRAMEWORK_LABEL)))
+                .filter(labels -> framework.equals(labels.get(VolumeNames.FRAMEWORK_LABEL)))
                 .map(labels -> labels.get(RoleClaim.INSTANCE_LABEL));
     }
 
@@ -50,12 +49,14 @@ final class Reservations {
     }
 
     /** Reserves a scalar for the binding. A reservation that the role already has cannot be refined, and is used as it is. */
-    Resource reserve(VolumeBinding binding, Resource resource, AgentOffer offer) {
+    Resource reserve(VolumeBinding binding, Resource resource, AgentOffer offer, Instant now) {
         if (!(resource.value() instanceof Scalar)
                 || resource.kind().reservation().map(Reservation::role).equals(Optional.of(binding.role()))) {
             return resource;
         }
-        var labels = new TreeMap<>(Map.of(FRAMEWORK_LABEL, framework, RoleClaim.INSTANCE_LABEL, binding.id()));
+        var labels = new TreeMap<>(Map.of(VolumeNames.FRAMEWORK_LABEL, framework, RoleClaim.INSTANCE_LABEL, binding.id()));
+        labels.put(VolumeNames.KEY_LABEL, binding.key());
+        labels.put(VolumeNames.TIME_LABEL, String.valueOf(now.toEpochMilli()));
         var reserved = resource.with(resource.kind()
                 .push(new Reservation(Reservation.Type.DYNAMIC, binding.role(), Optional.empty(), labels)));
         offer.convert(new Convert(Optional.empty(), new ResourceOperation.Reserve(Resources.NONE.with(reserved))));
@@ -63,10 +64,10 @@ final class Reservations {
     }
 
     /** Reserves the disks of a new binding, and returns the volumes to create on them. */
-    Resources reserveDisks(VolumeBinding binding, List<Resource> disks, AgentOffer offer) {
+    Resources reserveDisks(VolumeBinding binding, List<Resource> disks, AgentOffer offer, Instant now) {
         var volumes = Resources.NONE;
         for (int i = 0; i < disks.size(); i++) {
-            var disk = reserve(binding, disks.get(i), offer);
+            var disk = reserve(binding, disks.get(i), offer, now);
             var volume = new Disk(
                     Optional.of(new Disk.Persistence(VolumeBinding.persistenceId(binding.id(), i), Optional.empty())),
                     Optional.of(new Disk.Volume(binding.volumes().get(i).containerPath(), Disk.Volume.Mode.RW)),

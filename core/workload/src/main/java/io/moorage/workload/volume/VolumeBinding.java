@@ -59,6 +59,10 @@ public record VolumeBinding(
         return new VolumeBinding(id, key, role, agentId, location, volumes, next);
     }
 
+    VolumeBinding with(String otherKey, List<VolumeSpec> specs) {
+        return new VolumeBinding(id, otherKey, role, agentId, location, specs, state);
+    }
+
     /** Returns this binding's volumes among the resources. */
     public Resources volumesIn(Resources resources) {
         return resources

@@ -1,5 +1,6 @@
 package io.moorage.engines.cluster;
 
+import io.moorage.workload.volume.VolumeOwner;
 import io.moorage.api.Blob;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** The plugin's durable state. It tracks which clusters have changed, so that a turn plans only those. */
-public final class Clusters {
+public final class Clusters implements VolumeOwner {
     private final StateStore store;
     private final StateTable<Cluster> clusters;
     private final StateTable<ComponentHistory> histories;
@@ -144,6 +145,16 @@ public final class Clusters {
         tasks.remove(task.taskId().value());
         tracker.remove(task);
         changed.add(task.launch().cluster());
+    }
+
+    @Override
+    public boolean exists(String workload) {
+        return find(workload).filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE).isPresent();
+    }
+
+    @Override
+    public void volumesChanged() {
+        markAllChanged();
     }
 
     void markAllChanged() {

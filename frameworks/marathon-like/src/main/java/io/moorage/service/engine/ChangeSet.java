@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** The records that a {@link JointChange} has accepted. It orders them into a deployment and stores them under one version. */
 final class ChangeSet {
     private final ServiceState state;
+    private final Turn turn;
     private final TenantView view;
     private final Map<AppId, Step> steps = new LinkedHashMap<>();
     private final Map<AppId, Function<Instant, App>> apps = new HashMap<>();
@@ -29,6 +30,7 @@ final class ChangeSet {
 
     ChangeSet(ServiceState state, Turn turn) {
         this.state = state;
+        this.turn = turn;
         view = new TenantView(state, turn);
         version = turn.now();
         follow(state.changes().newest());
@@ -163,6 +165,9 @@ final class ChangeSet {
             var id = step.appId();
             if (step.action() == Action.RestartApplication) {
                 state.put(id, state.history(id).with(Optional.empty())); // Replacements may start at once.
+            }
+            if (step.action() == Action.StopApplication) {
+                new KeptVolumes(state).keep(turn, id, version);
             }
             app(id).ifPresentOrElse(state::put, () -> state.removeApp(id));
         }

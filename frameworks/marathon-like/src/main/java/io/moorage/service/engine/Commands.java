@@ -145,11 +145,11 @@ public final class Commands {
         return Optional.empty();
     }
 
-    public Result<Change> delete(Turn turn, AppId id, boolean force) {
+    public Result<Change> delete(Turn turn, AppId id, boolean force, boolean wipe) {
         if (!view(turn).ownsId(id) || (state.app(id).isEmpty() && !state.quarantined(id))) {
             return new Result.Refused<>(Refusal.noApp(id));
         }
-        return changes(turn).remove(id).apply(force);
+        return changes(turn).wiping(wipe).remove(id).apply(force);
     }
 
     public Result<Change> restart(Turn turn, AppId id, boolean force) {

@@ -73,7 +73,7 @@ public final class DeploymentCommands {
                             "The previous version of app '%s' is no longer available. Submit its definition again."
                                     .formatted(step.appId()));
                 } else {
-                    changes.want(before.get().definition());
+                    changes.wantAgain(before.get(), before.get().definition());
                 }
             }
             return runner.replace(deployment, changes);

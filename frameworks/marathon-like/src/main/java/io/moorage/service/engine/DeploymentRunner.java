@@ -169,7 +169,7 @@ final class DeploymentRunner {
         restoreGroups(failed, changes);
         for (var step : failed.steps()) {
             if (step.action() != Action.StartApplication) {
-                before(failed, step).map(before -> lastHealthy(step, before)).ifPresent(changes::want);
+                before(failed, step).ifPresent(before -> changes.wantAgain(before, lastHealthy(step, before)));
             } else if (step.stage() > failed.stage()) {
                 changes.remove(step.appId());
             }

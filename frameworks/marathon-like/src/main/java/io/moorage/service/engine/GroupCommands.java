@@ -75,13 +75,13 @@ public final class GroupCommands {
         return change(turn, group).plan();
     }
 
-    public Result<Change> delete(Turn turn, GroupPath group, boolean force) {
+    public Result<Change> delete(Turn turn, GroupPath group, boolean force, boolean wipe) {
         var tree = tree(turn, group);
         if (!tree.exists()) {
             return refuse(Kind.NOT_FOUND, "Group '%s' does not exist".formatted(group));
         }
         var changes = new JointChange(state, turn);
-        prune(tree, changes, app -> false, path -> false);
+        prune(tree, changes.wiping(wipe), app -> false, path -> false);
         return notify(turn, group, changes.apply(force));
     }
 
@@ -130,7 +130,7 @@ public final class GroupCommands {
         earlier.groups()
                 .values()
                 .forEach(group -> changes.wantGroup(group.path(), group.dependencies(), group.enforceRole()));
-        earlier.apps().values().forEach(app -> changes.want(app.definition()));
+        earlier.apps().values().forEach(app -> changes.wantAgain(app, app.definition()));
     }
 
     private static void prune(

@@ -54,7 +54,9 @@ final class JointChange {
 
     private Optional<Refusal> refusal = Optional.empty();
     private final List<Instant> unchanged = new ArrayList<>();
+    private final List<App> revived = new ArrayList<>();
     private boolean rollback;
+    private boolean wipe;
     private int groups;
     private int portCursor = ServicePorts.FIRST;
     private int apps;
@@ -75,6 +77,12 @@ final class JointChange {
     /** Marks the change as a rollback, which has no canaries. Call this first. */
     JointChange asRollback() {
         rollback = true;
+        return this;
+    }
+
+    /** Sets whether the volumes of removed apps are deleted instead of kept. */
+    JointChange wiping(boolean deletesVolumes) {
+        wipe = deletesVolumes;
         return this;
     }
 
@@ -167,6 +175,14 @@ final class JointChange {
             change(current.get(), assigned.get());
         }
         return this;
+    }
+
+    /** Returns an app to an earlier version. If it has been removed since, it gets back the volumes that are kept. */
+    void wantAgain(App earlier, AppDefinition definition) {
+        if (state.app(earlier.id()).isEmpty()) {
+            revived.add(earlier);
+        }
+        want(definition);
     }
 
     /** Gives an app the role that its top-level group enforces. An app that already has another role may keep it. */
@@ -303,7 +319,12 @@ final class JointChange {
         var steps = changes.steps();
         steps.forEach(step -> state.app(step.appId()).ifPresent(app -> history.beforeChange(app, turn.now())));
         var id = turn.entropy().uuid();
+        steps.stream()
+                .filter(step -> wipe && step.action() == Action.StopApplication)
+                .flatMap(step -> state.volumes().withPrefix(ResidentVolumes.prefix(step.appId())).stream())
+                .forEach(binding -> state.volumes().destroy(binding.key()));
         changes.store(id, rollback);
+        revived.forEach(new KeptVolumes(state)::undoRemoval);
         boolean same = steps.isEmpty() && changes.groupCount() == 0 && !unchanged.isEmpty();
         boolean created = steps.stream().anyMatch(step -> step.action() == Action.StartApplication);
         return new Result.Ok<>(new Change(same ? Collections.max(unchanged) : changes.version(), id, created));

@@ -6,9 +6,9 @@ import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
 import io.moorage.workload.volume.VolumeRequest;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +22,7 @@ final class ResidentVolumes {
     private final PersistentVolumes volumes;
     private final AppDefinition app;
     private final List<VolumeBinding> bindings;
+    private final Set<String> used;
     private final List<VolumeBinding> idle;
     private final List<VolumeBinding> wanted;
     private final String newKey;
@@ -30,21 +31,35 @@ final class ResidentVolumes {
         this.app = app;
         volumes = state.volumes();
         bindings = volumes.withPrefix(prefix(app.id()));
-        var used = state.instances(app.id()).stream()
+        used = state.instances(app.id()).stream()
                 .flatMap(instance -> instance.details().bindingId().stream())
                 .collect(Collectors.toSet());
         // The volumes of a failed instance come before those that scaling down left behind.
         idle = bindings.stream()
                 .filter(binding -> !used.contains(binding.id()))
-                .sorted(Comparator.comparing(binding -> binding.state() == VolumeBinding.State.KEPT
-                        || binding.state() == VolumeBinding.State.RELEASING))
+                .sorted(volumes.mostRecentFirst())
                 .toList();
         wanted = idle.subList(0, Math.clamp((long) app.instances() - bindings.size() + idle.size(), 0, idle.size()));
-        newKey = IntStream.iterate(bindings.size(), slot -> slot + 1)
-                .mapToObj(slot -> prefix(app.id()) + slot)
+        newKey = freeKey(volumes, app.id());
+    }
+
+    /** A replacement takes the key of the wiped volumes, by which a restored backup recognizes it as their successor. */
+    static String freeKey(PersistentVolumes volumes, AppId id) {
+        return IntStream.iterate(0, slot -> slot + 1)
+                .mapToObj(slot -> prefix(id) + slot)
                 .filter(key -> volumes.find(key).isEmpty())
                 .findFirst()
                 .orElseThrow();
+    }
+
+    static VolumeRequest request(AppDefinition app, String key) {
+        return new VolumeRequest(key, app.spec().claim(), app.options().persistentVolumes());
+    }
+
+    /** Returns the volumes that have an instance, followed by those that wait for one. */
+    List<VolumeBinding> active() {
+        return Stream.concat(bindings.stream().filter(binding -> used.contains(binding.id())), wanted.stream())
+                .toList();
     }
 
     static String prefix(AppId id) {
@@ -61,7 +76,7 @@ final class ResidentVolumes {
                         .filter(any -> bindings.size() >= app.instances()))
                 .map(VolumeBinding::key)
                 .orElse(newKey);
-        return new VolumeRequest(key, app.spec().claim(), app.options().persistentVolumes());
+        return request(app, key);
     }
 
     Stream<Map<String, String>> locations() {

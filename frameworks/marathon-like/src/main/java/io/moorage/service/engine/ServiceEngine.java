@@ -1,5 +1,7 @@
 package io.moorage.service.engine;
 
+import java.time.Duration;
+import io.moorage.workload.volume.VolumeRoutes;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.AgentFate;
@@ -76,6 +78,14 @@ public final class ServiceEngine {
     /** Returns the state that the caller of the turn's request may see. */
     public TenantView view(Turn turn) {
         return new TenantView(state, turn);
+    }
+
+    public void retainVolumesFor(Duration period) {
+        state.volumes().detached().retainFor(period);
+    }
+
+    public VolumeRoutes volumeRoutes() {
+        return new VolumeRoutes(state.volumes(), new KeptVolumes(state));
     }
 
     public Commands commands() {

@@ -155,6 +155,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
         }
         var app = state.app(id);
         reviewAt = Instant.MAX;
+        app.map(App::definition).filter(AppDefinition::resident).ifPresent(resident -> {
+            var kept = new KeptVolumes(state);
+            kept.adopt(resident);
+            kept.withoutVolumes(id).forEach(instance -> stopAt(turn, instance, now));
+        });
         state.instances(id).forEach(instance -> expire(turn, app, instance));
         var plan = deployments.plan(id, app.map(known -> planner(known, now)), recoveredAt.isPresent(), now);
         plan.stop().forEach(instance -> stopAt(turn, instance, now));
@@ -304,6 +309,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                         deployments.nextDeadline(),
                         queue.nextReady(),
                         demand.nextRevival(),
+                        Optional.of(state.volumes().detached().wakeAt()),
                         agents.nextChange(turn.now()),
                         Optional.of(reconciliation.wakeAt(turn.now()))));
     }

@@ -243,7 +243,6 @@ public final class ServiceState {
         quarantine.remove(StateKey.app(id));
         writer.delete(StateKey.app(id));
         versions.remove(id);
-        volumes.withPrefix(ResidentVolumes.prefix(id)).forEach(binding -> volumes.destroy(binding.key()));
         if (histories.remove(id) != null) {
             writer.delete(StateKey.history(id));
         }

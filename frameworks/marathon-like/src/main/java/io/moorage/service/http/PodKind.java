@@ -39,8 +39,7 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public void remove(Change change) {
-        requirePurge(change);
-        forward(change, "DELETE", path(change), Map.of("force", true), JsonText.object());
+        forward(change, "DELETE", path(change), Map.of("force", true, "wipe", change.purge()), JsonText.object());
     }
 
     @Override

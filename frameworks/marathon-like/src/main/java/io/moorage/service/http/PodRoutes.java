@@ -83,7 +83,7 @@ record PodRoutes(ServiceEngine engine) {
             case "GET" -> Answer.json(200, AppJson.definition(pod));
             case "DELETE" ->
                 ifOk(
-                        engine.commands().delete(turn, pod.id(), call.flag("force", false)),
+                        engine.commands().delete(turn, pod.id(), call.flag("force", false), call.flag("wipe", false)),
                         change -> new Response(
                                 202, Map.of(MarathonAnswer.DEPLOYMENT_HEADER, change.deploymentId()), Blob.EMPTY));
             default -> Api.method(call, "GET, PUT or DELETE");

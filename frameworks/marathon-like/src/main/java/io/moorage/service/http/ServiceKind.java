@@ -12,7 +12,6 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.ListEntry;
-import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,17 +100,7 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public void remove(Change change) {
-        requirePurge(change);
-        forwardDelete(change, path(change));
-    }
-
-    /** Marathon deletes volumes with their app, whereas {@code moor rm} deletes data only on request. */
-    final void requirePurge(Change change) {
-        if (!change.purge() && app(change.id()).orElseThrow().definition().resident()) {
-            throw new RejectedException(
-                    409,
-                    "Removing it deletes its persistent volumes. Confirm with 'moor rm --purge', or scale it to 0 to keep them.");
-        }
+        forward(change, "DELETE", path(change), Map.of("wipe", change.purge()), JsonText.object());
     }
 
     private Workload summarize(App app, Instant now) {

@@ -1,5 +1,6 @@
 package io.moorage.testkit.cluster;
 
+import io.moorage.workload.TurnScheduler;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
@@ -284,7 +285,7 @@ public final class SimulatedCluster {
      */
     public Answer request(String method, String pathAndQuery, String body) {
         var request = requests.build(method, pathAndQuery, Map.of("content-type", "application/json"), body);
-        if (scheduler.describe().servedPaths().stream()
+        if (!request.path().startsWith(TurnScheduler.VOLUMES_PATH) && scheduler.describe().servedPaths().stream()
                 .noneMatch(prefix ->
                         request.path().equals(prefix) || request.path().startsWith(prefix + "/"))) {
             return new Answer(404, "No plugin serves '%s'.".formatted(request.path()));

@@ -1,0 +1,61 @@
+/** All persistent volumes. Those without a workload can be restored or deleted. */
+import { ActionButton, type Column, DialogButton, Field, FormDialog, PageHeader, ServerTable, roleColumn, statusColumn, timeColumn, toast } from '../components';
+import { apiPath, call, listPath } from '../data/http';
+import { formatResource } from '../format';
+import type { VolumePage, VolumeRow } from '../schema';
+
+/** The volumes of one instance differ only in the number at the end of their IDs, and are changed together. */
+async function change(action: string, volume: VolumeRow, fields: object = {}) {
+  const instance = volume.id.replace(/\d+$/, '');
+  const { items } = await call<VolumePage>('GET', listPath('volumes', { q: instance, limit: 500 }));
+  const volumes = items.map((row) => row.id).filter((id) => id.startsWith(instance));
+  await call('POST', apiPath('volumes', action), { volumes, ...fields });
+}
+
+function Actions({ volume }: { volume: VolumeRow }) {
+  if (!volume.plugin || (volume.status !== 'kept' && volume.status !== 'unowned')) return null;
+  const restore = (values: FormData) => change('restore', volume, { workload: String(values.get('workload')).trim() }).then(() => toast('Restored.'));
+  return (
+    <>
+      {volume.detachedAt && (
+        <DialogButton text="Restore" label={`Restore ${volume.id}`}>
+          {(close) => (
+            <FormDialog title={`Restore ${volume.id}`} submit="Restore volume" onSubmit={restore} onClose={close}>
+              <Field label="App or pod" hint={`In role ${volume.role}. If it exists, an instance restarts on this volume and its own is kept. Otherwise create it next.`}>
+                <input name="workload" required defaultValue={volume.workload} />
+              </Field>
+            </FormDialog>
+          )}
+        </DialogButton>
+      )}{' '}
+      <ActionButton
+        class="danger"
+        label={`Delete ${volume.id}`}
+        question={{ title: `Delete ${volume.id}?`, text: "The data in all of this instance's volumes will be deleted. This cannot be undone.", action: 'Delete data' }}
+        run={() => change('destroy', volume)}
+      >
+        Delete
+      </ActionButton>
+    </>
+  );
+}
+
+const COLUMNS: Column<VolumeRow>[] = [
+  { id: 'id', title: 'Volume', sortable: true, cell: (row) => <code>{row.id}</code> },
+  statusColumn,
+  { id: 'owner', title: 'Owner', sortable: true, value: (row) => row.owner || '–' },
+  roleColumn,
+  { id: 'hostname', title: 'Host', sortable: true, value: (row) => row.hostname },
+  { id: 'sizeMib', title: 'Size', sortable: true, numeric: true, cell: (row) => formatResource('disk', row.sizeMib) },
+  timeColumn('keptUntil', 'Expires', (row) => row.keptUntil),
+  { id: 'actions', title: 'Actions', cell: (row) => <Actions volume={row} /> },
+];
+
+export function VolumesPage() {
+  return (
+    <>
+      <PageHeader title="Volumes" description="Persistent volumes. Those of a removed service are kept until they expire." />
+      <ServerTable title="Volumes" path={listPath('volumes')} defaultSort="id" columns={COLUMNS} rowKey={(row) => `${row.agentId} ${row.role} ${row.id}`} empty="No volumes." />
+    </>
+  );
+}
