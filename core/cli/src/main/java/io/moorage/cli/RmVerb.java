@@ -23,7 +23,14 @@ final class RmVerb extends AskingVerb {
 
     @Override
     ExitCode run() throws InterruptedException {
-        var workload = WorkloadCommands.find(this, id);
+        var lookup = new WorkloadLookup(this, master());
+        var found = lookup.findIfPresent(id);
+        var volumes = new VolumeCommands(this, master());
+        if (found.isEmpty() && purge && volumes.hasKept(id)) {
+            volumes.destroy(id);
+            return ExitCode.OK;
+        }
+        var workload = found.orElseThrow(() -> lookup.unknown(id));
         workload.remove(purge);
         if (!detach) {
             workload.awaitRemoval();

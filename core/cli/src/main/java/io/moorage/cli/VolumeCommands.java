@@ -102,11 +102,7 @@ record VolumeCommands(Verb verb, MasterClient master) {
 
     /** Prints what became of the volumes of a workload that was just removed. */
     void reportKept(String id) {
-        master.get(LIST + "&status=kept&sort=-keptUntil&workload=" + MasterClient.query(id))
-                .json()
-                .path("items")
-                .valueStream()
-                .findFirst()
+        newestKept(id)
                 .ifPresent(volume -> {
                     if (volume.has("keptUntil")) {
                         verb.say("Its data is kept until %s (%s).".formatted(
@@ -117,6 +113,18 @@ record VolumeCommands(Verb verb, MasterClient master) {
                     }
                     verb.say("  To delete it now:  moor volume destroy " + id);
                 });
+    }
+
+    boolean hasKept(String workload) {
+        return newestKept(workload).or(() -> newestKept("/" + workload)).isPresent();
+    }
+
+    private Optional<JsonNode> newestKept(String workload) {
+        return master.get(LIST + "&status=kept&sort=-keptUntil&workload=" + MasterClient.query(workload))
+                .json()
+                .path("items")
+                .valueStream()
+                .findFirst();
     }
 
     /** Returns a volume and the others of its instance, or the kept and unowned volumes of a workload. */

@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
@@ -39,6 +40,7 @@ class BackupRestoreTest {
     private Path home;
 
     private final List<MoorProcess> processes = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
     private String address;
 
     private record Output(int exitCode, String text) {}
@@ -108,6 +110,134 @@ class BackupRestoreTest {
         assertThat(moor("backup ~/backup")).contains("1 installed plugin");
         assertThat(oldTask.isAlive()).isTrue();
         assertThat(volumeFile).hasContent("kept");
+    }
+
+    @Test
+    @Timeout(600)
+    void shouldReattachNewerVolumesAndListWorkThatRepeats() throws Exception {
+        // given a backup with a running array, after which one app gets new volumes and two more are created
+        address = LostLeaderTest.freeAddress();
+        var lost = startCluster();
+        startAgent("east");
+        startAgent("west");
+        startOnVolume("renewed", "red", "");
+        var outdated = volumeOf("renewed", "in-use");
+        Files.writeString(
+                home.resolve("array.json"),
+                "{\"kind\":\"batch\",\"id\":\"array\",\"cmd\":\"sleep 1000\",\"cpus\":0.1,\"mem\":16,\"array\":2}");
+        moor("run --detach ~/array.json");
+        moor("backup ~/backup");
+        moor("rm renewed");
+        startOnVolume("renewed", "red", "");
+        startOnVolume("repeated", "red", "");
+        startOnVolume("forgotten", "red", "");
+        var current = volumeOf("renewed", "in-use");
+        var repeated = volumeOf("repeated", "in-use");
+        var forgotten = volumeOf("forgotten", "in-use");
+
+        // when
+        lost.killHard();
+        moor("restore ~/backup --data ~/restored");
+        startMaster("restored", address, "");
+        awaitOutput("restore --status", "2 agents connected", "REPEAT: 1", "batch  array", "not deleted: 3");
+        moor("restore --allow-edits");
+        startOnVolume("repeated", "red", " --detach");
+        System.out.println(awaitOutput("restore --status", "returns to '/repeated'"));
+        var report = Json.read(moor("restore --status -o json"));
+        moor("restore --confirm " + report.path("code").asText());
+
+        // then
+        assertThat(report.path("reattachedVolumes").findValuesAsText("volumeId")).containsExactly(current, repeated);
+        assertThat(report.path("unownedVolumes").findValuesAsText("volumeId")).containsExactly(forgotten, outdated);
+        awaitStarts(current, 2);
+        awaitStarts(repeated, 2);
+        assertThat(volumeOf("renewed", "unowned")).isEqualTo(outdated);
+        assertThat(volumeOf("forgotten", "unowned")).isEqualTo(forgotten);
+        System.out.println(moor("volume list"));
+        startOnVolume("forgotten", "red", "");
+        awaitStarts(forgotten, 2);
+        assertThat(Json.read(moor("volume list -o json")).path("volumes")).hasSize(4);
+    }
+
+    @Test
+    @Timeout(600)
+    void shouldLetATeamRestoreAndDestroyOnlyItsOwnKeptVolumes() throws Exception {
+        // given
+        address = LostLeaderTest.freeAddress();
+        startCluster();
+        startAgent("east");
+        startOnVolume("db", "red", "");
+        startOnVolume("other", "blue", "");
+        var data = volumeOf("db", "in-use");
+        var foreign = volumeOf("other", "in-use");
+        var removed = moor("rm db");
+        System.out.println(removed);
+        assertThat(removed).contains("kept until", "moor volume restore /db");
+        assertThat(run("volume restore db other").text()).contains("not in role 'red'");
+        moor("rm other");
+        startOnVolume("db", "red", "");
+        var empty = volumeOf("db", "in-use");
+        var team = Json.read(moor("token create red --role red --secret ~/secret -o json"));
+
+        // when
+        environment.put("MOOR_TOKEN", team.path("token").asText());
+        System.out.println(moor("volume list") + moor("volume restore db"));
+
+        // then
+        awaitStarts(data, 2);
+        assertThat(moor("volume list")).contains(data, "east", "64 MB", "kept until").doesNotContain(foreign);
+        assertThat(run("volume destroy " + foreign).text()).contains("No volume has this ID");
+        assertThat(run("volume destroy " + data).text()).contains("belong to '/db'");
+        assertThat(moor("volume destroy db")).contains(empty);
+        moor("rm db --purge");
+        awaitOutput("volume list", "No volumes");
+
+        // when an operator destroys the volume of a stopped app
+        environment.remove("MOOR_TOKEN");
+        moor("volume restore other");
+        startOnVolume("other", "blue", "");
+        awaitStarts(foreign, 2);
+        moor("scale other 0");
+        moor("volume destroy east blue " + volumeOf("other", "idle"));
+        moor("scale other 1");
+
+        // then
+        assertThat(volumeOf("other", "in-use")).isNotEqualTo(foreign);
+
+        // when
+        moor("plugin remove service");
+
+        // then
+        await("only the volume is reserved", () -> Optional.of(Json.read(moor("agents -o json")).findValue("resourcesByKind"))
+                .filter(resources -> resources.findValues("reservations").size() == 1));
+        assertThat(moor("volume list")).contains("without owner");
+    }
+
+    private void startOnVolume(String id, String role, String flags) throws IOException {
+        Files.writeString(home.resolve("app.json"), """
+                {"id": "%s", "role": "%s", "cpus": 0.1, "mem": 16, "cmd": "echo started >>data/starts; exec sleep 1000",
+                 "container": {"volumes": [{"containerPath": "data", "mode": "RW", "persistent": {"size": 64}}]}}""".formatted(id, role));
+        moor("run ~/app.json" + flags);
+    }
+
+    private String volumeOf(String app, String status) {
+        return await(
+                "%s has a volume that is %s".formatted(app, status),
+                () -> Json.read(moor("volume list -o json")).path("volumes").valueStream()
+                        .filter(volume -> volume.path("workload").asText().equals("/" + app)
+                                && volume.path("status").asText().equals(status))
+                        .map(volume -> volume.path("id").asText())
+                        .findFirst());
+    }
+
+    private void awaitStarts(String volume, int starts) {
+        await(
+                "%s has had %d starts".formatted(volume, starts),
+                () -> Stream.of("east", "west")
+                        .flatMap(agent -> Stream.of("red", "blue")
+                                .map(role -> home.resolve("%s/work/volumes/roles/%s/%s/starts".formatted(agent, role, volume))))
+                        .filter(file -> file.toFile().length() == (long) starts * "started\n".length())
+                        .findAny());
     }
 
     private MoorProcess startCluster() throws IOException {
@@ -225,11 +355,12 @@ class BackupRestoreTest {
     private Output run(String command) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
+        environment.put("MOOR_MASTER", "https://" + address);
         int code = Moor.run(
                 new Surroundings(
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
-                        Map.of("MOOR_MASTER", "https://" + address),
+                        Map.copyOf(environment),
                         home,
                         InstantSource.system(),
                         List.of()),

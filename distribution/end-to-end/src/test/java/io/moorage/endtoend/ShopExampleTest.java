@@ -62,8 +62,8 @@ class ShopExampleTest {
         assertThat(shell.output(redis("info server"))).doesNotContain(process);
 
         var files = "echo files: $(find ~/.moor -name appendonlydir | wc -l)";
-        assertThat(shell.output("! " + MOOR + "rm /shop/redis; " + files)).contains("--purge", "files: 1");
-        shell.output(MOOR + "rm /shop/redis --purge");
+        assertThat(shell.output(MOOR + "rm /shop/redis; " + files)).contains("data is kept until", "files: 1");
+        shell.output(MOOR + "volume destroy /shop/redis");
         shell.await(files, "files: 0");
     }
 

@@ -143,6 +143,7 @@ class ResidentWorldsTest {
         factory.configure(Settings.of(factory.settings(), Map.of("volume_retention", "30m")));
         cluster = SimulatedCluster.hosting(factory, 1);
         List.of("a", "b").forEach(cluster::addAgent);
+        cluster.settle();
         send("PUT", DB, APP);
         send("DELETE", DB, "");
 

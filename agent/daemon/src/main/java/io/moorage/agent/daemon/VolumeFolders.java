@@ -21,6 +21,9 @@ final class VolumeFolders {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeFolders.class);
     private static final String ROLES = "roles";
     private static final String WIPED = "wiped";
+    private static final String ORPHANED = "orphaned";
+    /** The file with the ID of the agent whose volumes are in a directory. */
+    private static final String OWNER = "agent-id";
 
     private final Executor background;
 
@@ -34,7 +37,7 @@ final class VolumeFolders {
         var wanted = order.volumes().stream().map(Path::of).collect(Collectors.toSet());
         for (var folder : order.folders()) {
             try {
-                giveUp(Path.of(folder), wanted);
+                giveUp(Path.of(folder), wanted, order.agentId().value());
             } catch (IOException e) {
                 LOG.error("Cannot delete destroyed volumes in '{}'.", folder, e);
             }
@@ -48,16 +51,30 @@ final class VolumeFolders {
         }
     }
 
-    private void giveUp(Path folder, Set<Path> wanted) throws IOException {
+    private void giveUp(Path folder, Set<Path> wanted, String agentId) throws IOException {
+        var owner = folder.resolve(OWNER);
+        boolean own = Files.exists(owner) && Files.readString(owner).equals(agentId);
+        var orphaned = folder.resolve(ORPHANED).resolve(UUID.randomUUID().toString());
         var wiped = folder.resolve(WIPED);
         for (var role : list(folder.resolve(ROLES))) {
             for (var volume : list(role)) {
-                if (!wanted.contains(volume)) {
+                if (!wanted.contains(volume) && !own) {
+                    var target = Files.createDirectories(orphaned.resolve(role.getFileName()))
+                            .resolve(volume.getFileName());
+                    Files.move(volume, target);
+                    LOG.warn(
+                            "Volume '{}' may belong to an earlier agent, and was moved to '{}'. Copy or delete its data.",
+                            volume,
+                            target);
+                } else if (!wanted.contains(volume)) {
                     LOG.info("Volume '{}' was destroyed; deleting its data.", volume);
                     Files.createDirectories(wiped);
                     Files.move(volume, wiped.resolve(UUID.randomUUID().toString()));
                 }
             }
+        }
+        if (!own && wanted.stream().anyMatch(volume -> volume.startsWith(folder))) {
+            Files.writeString(Files.createDirectories(folder).resolve(OWNER), agentId);
         }
         if (Files.isDirectory(wiped)) {
             background.execute(() -> wipe(wiped));

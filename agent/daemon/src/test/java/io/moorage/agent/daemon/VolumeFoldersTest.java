@@ -2,6 +2,7 @@ package io.moorage.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentId;
 import io.moorage.agent.engine.AgentOutput.KeepVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ class VolumeFoldersTest {
     Path directory;
 
     private final VolumeFolders folders = new VolumeFolders(Runnable::run);
+    private AgentId agentId = new AgentId("first");
 
     @Test
     void shouldMakeWhatIsWantedAndKeepWhatIsInIt() throws IOException {
@@ -50,8 +52,30 @@ class VolumeFoldersTest {
         assertThat(outside).hasContent("stays");
     }
 
+    @Test
+    void shouldSetAsideTheVolumesOfAnEarlierAgent() throws IOException {
+        // given
+        keep("web/one");
+        Files.writeString(volume("web/one").resolve("file"), "kept");
+
+        // when the agent has lost its journal
+        agentId = new AgentId("second");
+        keep();
+        keep("web/two");
+        keep();
+
+        // then
+        try (var files = Files.walk(directory.resolve("volumes/orphaned"))) {
+            assertThat(files.filter(file -> file.endsWith("web/one/file") || file.endsWith("two")))
+                    .singleElement()
+                    .satisfies(file -> assertThat(file).hasContent("kept"));
+        }
+        assertThat(directory.resolve("volumes/roles/web")).isEmptyDirectory();
+    }
+
     private void keep(String... volumes) {
         folders.keep(new KeepVolumes(
+                agentId,
                 Arrays.stream(volumes).map(name -> volume(name).toString()).toList(),
                 List.of(directory.resolve("volumes").toString())));
     }

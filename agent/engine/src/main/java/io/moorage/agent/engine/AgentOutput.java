@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.ToMaster;
@@ -25,7 +26,7 @@ public sealed interface AgentOutput {
      * @param volumes absolute paths, each at {@code roles/ROLE/ID} of one of the folders
      * @param folders absolute paths; nothing else in them stays
      */
-    record KeepVolumes(List<String> volumes, List<String> folders) implements AgentOutput {
+    record KeepVolumes(AgentId agentId, List<String> volumes, List<String> folders) implements AgentOutput {
         public KeepVolumes {
             volumes = List.copyOf(volumes);
             folders = List.copyOf(folders);

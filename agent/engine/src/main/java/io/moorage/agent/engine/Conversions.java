@@ -26,6 +26,7 @@ final class Conversions {
     void keep(Turn turn) {
         var image = turn.image();
         turn.order(new AgentOutput.KeepVolumes(
+                image.agentId().orElseThrow(),
                 VolumeLayout.volumes(config.workDir(), image.converted()),
                 VolumeLayout.folders(config.workDir(), image.total())));
     }

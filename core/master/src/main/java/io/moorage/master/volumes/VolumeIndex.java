@@ -1,5 +1,6 @@
 package io.moorage.master.volumes;
 
+import io.vertx.core.WorkerExecutor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
@@ -46,6 +47,9 @@ public final class VolumeIndex {
     private static final Duration CHECK_EVERY = Duration.ofSeconds(5);
 
     private final Vertx vertx;
+    /** Its own threads, because they wait for plugins. */
+    private final WorkerExecutor workers;
+
     private final MasterLoop loop;
     private final PluginHost plugins;
     private final BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send;
@@ -59,6 +63,7 @@ public final class VolumeIndex {
             PluginHost plugins,
             BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
         this.vertx = vertx;
+        workers = vertx.createSharedWorkerExecutor("moorage-volumes", 2);
         this.loop = loop;
         this.plugins = plugins;
         this.send = send;
@@ -68,7 +73,7 @@ public final class VolumeIndex {
     public void start() {
         vertx.setPeriodic(CHECK_EVERY.toMillis(), timer -> {
             if (loop.published().leads() && checking.compareAndSet(false, true)) {
-                vertx.executeBlocking(this::check, false)
+                workers.executeBlocking(this::check, false)
                         .onFailure(error -> LOG.debug("Cannot check the volumes; will retry.", error))
                         .onComplete(done -> checking.set(false));
             }
@@ -76,12 +81,12 @@ public final class VolumeIndex {
     }
 
     public Future<VolumeSurvey> survey() {
-        return vertx.executeBlocking(() -> read(false), false);
+        return workers.executeBlocking(() -> read(false), false);
     }
 
     /** Brings the schedulers up to date first, so that every volume that they can manage has a binding. */
     public Future<VolumeSurvey> updatedSurvey() {
-        return vertx.executeBlocking(
+        return workers.executeBlocking(
                 () -> {
                     var survey = read(false);
                     return update(survey, false, List.of()) ? read(false) : survey;
@@ -95,7 +100,7 @@ public final class VolumeIndex {
      * @return the plugins that should have responded but did not
      */
     public Future<List<PluginId>> reattach(List<WorkloadRow> workloads) {
-        return vertx.executeBlocking(
+        return workers.executeBlocking(
                 () -> {
                     var survey = read(true);
                     var awaited = survey.unavailable().stream()
@@ -114,7 +119,7 @@ public final class VolumeIndex {
 
     /** Sends {@code restore} or {@code destroy} to a plugin on behalf of a caller. */
     public Future<Response> change(PluginId plugin, String action, JsonNode body, Requester caller) {
-        return vertx.executeBlocking(() -> ask(plugin, action, body, caller), false);
+        return workers.executeBlocking(() -> ask(plugin, action, body, caller), false);
     }
 
     private boolean check() {
