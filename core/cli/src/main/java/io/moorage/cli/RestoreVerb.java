@@ -132,8 +132,8 @@ final class RestoreVerb extends AskingVerb {
         volumes("Volumes that lose their owner, and are not deleted", report.path("unownedVolumes"));
         volumes("Volumes that no longer exist", report.path("destroyedVolumes"));
         report.path("unavailable")
-                .forEach(name -> warn("'%s' did not respond, so the report may lack its work and volumes."
-                        .formatted(name.asText())));
+                .forEach(name -> warn(
+                        "'%s' did not respond, so the report may lack its work and volumes.".formatted(name.asText())));
         section("Missing agents, whose tasks may be replaced", report.path("missingAgents"), "agentId", "hostname");
         section(
                 "Missing frameworks, to be torn down unless they subscribe",

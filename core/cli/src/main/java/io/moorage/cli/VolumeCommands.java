@@ -102,17 +102,16 @@ record VolumeCommands(Verb verb, MasterClient master) {
 
     /** Prints what became of the volumes of a workload that was just removed. */
     void reportKept(String id) {
-        newestKept(id)
-                .ifPresent(volume -> {
-                    if (volume.has("keptUntil")) {
-                        verb.say("Its data is kept until %s (%s).".formatted(
-                                until(volume), Words.relative(text(volume, "keptUntil"), verb.now())));
-                        verb.say("  To get it back:    moor volume restore %s, then moor run".formatted(id));
-                    } else {
-                        verb.say("Its data is kept, and returns when you run the workload again.");
-                    }
-                    verb.say("  To delete it now:  moor volume destroy " + id);
-                });
+        newestKept(id).ifPresent(volume -> {
+            if (volume.has("keptUntil")) {
+                verb.say("Its data is kept until %s (%s)."
+                        .formatted(until(volume), Words.relative(text(volume, "keptUntil"), verb.now())));
+                verb.say("  To get it back:    moor volume restore %s, then moor run".formatted(id));
+            } else {
+                verb.say("Its data is kept, and returns when you run the workload again.");
+            }
+            verb.say("  To delete it now:  moor volume destroy " + id);
+        });
     }
 
     boolean hasKept(String workload) {
@@ -134,7 +133,9 @@ record VolumeCommands(Verb verb, MasterClient master) {
         if (all.stream().anyMatch(volume -> text(volume, "id").equals(source))) {
             var instance = source.replaceFirst("\\.[0-9]+$", ".");
             selected.removeIf(volume -> !text(volume, "id").equals(source)
-                    && !(volume.has("plugin") && instance.endsWith(".") && text(volume, "id").startsWith(instance)));
+                    && !(volume.has("plugin")
+                            && instance.endsWith(".")
+                            && text(volume, "id").startsWith(instance)));
             return selected;
         }
         selected.removeIf(volume -> !Set.of("kept", "unowned").contains(text(volume, "status"))
@@ -144,7 +145,11 @@ record VolumeCommands(Verb verb, MasterClient master) {
             throw FailedException.refused(
                     failure, "No volume has this ID, and no workload of this name has kept volumes.", SEE_LIST);
         }
-        if (selected.stream().map(volume -> List.of(text(volume, "role"), text(volume, "workload"))).distinct().count() > 1) {
+        if (selected.stream()
+                        .map(volume -> List.of(text(volume, "role"), text(volume, "workload")))
+                        .distinct()
+                        .count()
+                > 1) {
             throw FailedException.refused(
                     failure, "Several workloads of this name have kept volumes. Specify a volume ID.", SEE_LIST);
         }
@@ -159,10 +164,11 @@ record VolumeCommands(Verb verb, MasterClient master) {
                     .orFail("Cannot list the volumes.", "Check that the masters are upgraded, and run 'moor doctor'.")
                     .json();
             page.path("items").forEach(volumes::add);
-        } while (!page.path("items").isEmpty() && volumes.size() < page.path("total").asInt());
+        } while (!page.path("items").isEmpty()
+                && volumes.size() < page.path("total").asInt());
         page.path("unavailable")
-                .forEach(plugin -> verb.warn(
-                        "Plugin '%s' did not respond, so the owners of its volumes are missing.".formatted(plugin.asText())));
+                .forEach(plugin -> verb.warn("Plugin '%s' did not respond, so the owners of its volumes are missing."
+                        .formatted(plugin.asText())));
         return volumes;
     }
 

@@ -1,7 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.volumes.VolumeIndex;
-import io.moorage.master.http.VolumeRoutes;
 import io.moorage.api.Epoch;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
@@ -38,6 +36,7 @@ import io.moorage.master.http.Readiness;
 import io.moorage.master.http.SecretRoutes;
 import io.moorage.master.http.Standby;
 import io.moorage.master.http.UsageReportRoutes;
+import io.moorage.master.http.VolumeRoutes;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.TokenIssuer;
@@ -71,6 +70,7 @@ import io.moorage.master.secrets.KeyExchange;
 import io.moorage.master.secrets.Secrets;
 import io.moorage.master.usage.history.UsageHistory;
 import io.moorage.master.usage.report.UsageReports;
+import io.moorage.master.volumes.VolumeIndex;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.registry.RegistryTls;

@@ -2,7 +2,6 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,7 +147,8 @@ class BackupRestoreTest {
         moor("restore --confirm " + report.path("code").asText());
 
         // then
-        assertThat(report.path("reattachedVolumes").findValuesAsText("volumeId")).containsExactly(current, repeated);
+        assertThat(report.path("reattachedVolumes").findValuesAsText("volumeId"))
+                .containsExactly(current, repeated);
         assertThat(report.path("unownedVolumes").findValuesAsText("volumeId")).containsExactly(forgotten, outdated);
         awaitStarts(current, 2);
         awaitStarts(repeated, 2);
@@ -185,7 +186,9 @@ class BackupRestoreTest {
 
         // then
         awaitStarts(data, 2);
-        assertThat(moor("volume list")).contains(data, "east", "64 MB", "kept until").doesNotContain(foreign);
+        assertThat(moor("volume list"))
+                .contains(data, "east", "64 MB", "kept until")
+                .doesNotContain(foreign);
         assertThat(run("volume destroy " + foreign).text()).contains("No volume has this ID");
         assertThat(run("volume destroy " + data).text()).contains("belong to '/db'");
         assertThat(moor("volume destroy db")).contains(empty);
@@ -208,8 +211,11 @@ class BackupRestoreTest {
         moor("plugin remove service");
 
         // then
-        await("only the volume is reserved", () -> Optional.of(Json.read(moor("agents -o json")).findValue("resourcesByKind"))
-                .filter(resources -> resources.findValues("reservations").size() == 1));
+        await(
+                "only the volume is reserved",
+                () -> Optional.of(Json.read(moor("agents -o json")).findValue("resourcesByKind"))
+                        .filter(resources ->
+                                resources.findValues("reservations").size() == 1));
         assertThat(moor("volume list")).contains("without owner");
     }
 
@@ -223,7 +229,9 @@ class BackupRestoreTest {
     private String volumeOf(String app, String status) {
         return await(
                 "%s has a volume that is %s".formatted(app, status),
-                () -> Json.read(moor("volume list -o json")).path("volumes").valueStream()
+                () -> Json.read(moor("volume list -o json"))
+                        .path("volumes")
+                        .valueStream()
                         .filter(volume -> volume.path("workload").asText().equals("/" + app)
                                 && volume.path("status").asText().equals(status))
                         .map(volume -> volume.path("id").asText())
@@ -235,7 +243,8 @@ class BackupRestoreTest {
                 "%s has had %d starts".formatted(volume, starts),
                 () -> Stream.of("east", "west")
                         .flatMap(agent -> Stream.of("red", "blue")
-                                .map(role -> home.resolve("%s/work/volumes/roles/%s/%s/starts".formatted(agent, role, volume))))
+                                .map(role -> home.resolve(
+                                        "%s/work/volumes/roles/%s/%s/starts".formatted(agent, role, volume))))
                         .filter(file -> file.toFile().length() == (long) starts * "started\n".length())
                         .findAny());
     }

@@ -1,6 +1,5 @@
 package io.moorage.engines;
 
-import io.moorage.workload.volume.VolumeRoutes;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -15,6 +14,7 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.volume.VolumeRoutes;
 import java.util.Map;
 import java.util.stream.Stream;
 

@@ -1,6 +1,5 @@
 package io.moorage.service;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
@@ -29,6 +28,7 @@ import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,8 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     private final Optional<String> leaderUrl;
     private final Optional<DefaultNetwork> defaultNetwork;
 
-    ServiceScheduler(Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork, Duration volumeRetention) {
+    ServiceScheduler(
+            Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork, Duration volumeRetention) {
         this.defaultNetwork = defaultNetwork;
         var stored = new TreeMap<>(start.state());
         stored.remove(EventBus.STATE_KEY);

@@ -1,7 +1,5 @@
 package io.moorage.service;
 
-import java.time.Duration;
-import io.moorage.workload.volume.DetachedVolumes;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
@@ -20,6 +18,8 @@ import io.moorage.service.http.Api;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
 import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.volume.DetachedVolumes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,19 +2,19 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.Map;
-import io.moorage.api.settings.Settings;
-import io.moorage.workload.TurnScheduler;
-import io.moorage.workload.volume.VolumeNames;
 import io.moorage.api.Resources;
+import io.moorage.api.settings.Settings;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.cluster.Answer;
 import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
+import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.volume.VolumeNames;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -210,15 +210,18 @@ class ResidentWorldsTest {
     void shouldGiveAKeptVolumeOnlyToASuitableAppOfItsRole() {
         send("PUT", DB, APP.replace("'cpus':3", "'role':'red'"));
         var data = usedVolumes();
-        assertThat(request("POST", VOLUMES + "destroy", naming(data, "")).body()).contains("belong to '/db'");
+        assertThat(request("POST", VOLUMES + "destroy", naming(data, "")).body())
+                .contains("belong to '/db'");
         send("DELETE", DB, "");
         send("PUT", "/v2/apps/path", APP.replace("'cpus':3", "'role':'red'").replace("'data'", "'other'"));
-        assertThat(request("POST", VOLUMES + "restore", naming(data, "/path")).body()).contains("paths [data]");
+        assertThat(request("POST", VOLUMES + "restore", naming(data, "/path")).body())
+                .contains("paths [data]");
         send("POST", VOLUMES + "restore", naming(data, "/db"));
 
         send("PUT", DB, APP.replace("'cpus':3", "'role':'blue'"));
         assertThat(usedVolumes()).hasSize(2).doesNotContainAnyElementsOf(data);
-        assertThat(request("POST", VOLUMES + "restore", naming(data, "/db")).body()).contains("not in role 'red'");
+        assertThat(request("POST", VOLUMES + "restore", naming(data, "/db")).body())
+                .contains("not in role 'red'");
 
         send("DELETE", DB, "");
         send("PUT", DB, APP.replace("'cpus':3", "'role':'red'"));
@@ -228,7 +231,10 @@ class ResidentWorldsTest {
     @Test
     void shouldReturnToTheVolumeThatWasUsedLast() {
         send("PUT", DB, APP);
-        var first = cluster.get(DB + "/tasks").json().path("tasks").valueStream()
+        var first = cluster.get(DB + "/tasks")
+                .json()
+                .path("tasks")
+                .valueStream()
                 .filter(task -> task.findValue("persistenceId").asText().startsWith("db_0"))
                 .findFirst()
                 .orElseThrow();
@@ -250,7 +256,8 @@ class ResidentWorldsTest {
     }
 
     private Instant keptUntil() {
-        return Instant.parse(cluster.get(VOLUMES + "list").json().findValue("keptUntil").asText());
+        return Instant.parse(
+                cluster.get(VOLUMES + "list").json().findValue("keptUntil").asText());
     }
 
     private Instant inHours(int hours) {

@@ -2,8 +2,8 @@ package io.moorage.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.AgentId;
 import io.moorage.agent.engine.AgentOutput.KeepVolumes;
+import io.moorage.api.AgentId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,24 +1,24 @@
 package io.moorage.master.backup;
 
-import io.moorage.api.PluginId;
-import io.moorage.master.lists.WorkloadIndex;
-import io.moorage.master.lists.WorkloadRow;
-import io.moorage.master.volumes.RestoredVolumes;
-import io.moorage.master.volumes.VolumeSurvey;
-import java.util.Set;
-import java.util.stream.Stream;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterLineage;
+import io.moorage.api.PluginId;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.master.lists.WorkloadIndex;
+import io.moorage.master.lists.WorkloadRow;
+import io.moorage.master.volumes.RestoredVolumes;
+import io.moorage.master.volumes.VolumeSurvey;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The differences between a restored cluster and its backup, and what a confirmation would do. */
 public final class RestoreReport {

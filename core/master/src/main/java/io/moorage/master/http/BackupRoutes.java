@@ -1,13 +1,13 @@
 package io.moorage.master.http;
 
-import io.moorage.master.volumes.VolumeIndex;
-import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.backup.BackupFile;
 import io.moorage.master.backup.RestoreReport;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.Visible;
+import io.moorage.master.volumes.VolumeIndex;
 import io.vertx.core.Vertx;
 import io.vertx.core.file.AsyncFile;
 import io.vertx.core.file.OpenOptions;
@@ -53,8 +53,7 @@ public final class BackupRoutes {
                         asAdministrator(context, ReadBarrier.Content.DECISIONS, state -> report(context, state)));
         router.post(RESTORE + "/allow-edits")
                 .handler(context -> parts.tickets().submit(context, Command.AllowRestoreEdits::new));
-        router.post(RESTORE + "/confirm")
-                .handler(this::confirm);
+        router.post(RESTORE + "/confirm").handler(this::confirm);
     }
 
     /** The schedulers learn of newer volumes before their first offer, so that no instance starts without its own. */
@@ -65,7 +64,9 @@ public final class BackupRoutes {
         var published = parts.loop().published();
         if (!published.leads()) {
             Answers.later(context, "This master is not the leader.");
-        } else if (!published.state().decided().held() || !parts.visible().authority().managesBackups(caller) || !code.equals(RestoreHold.confirmationCode(published.state()))) {
+        } else if (!published.state().decided().held()
+                || !parts.visible().authority().managesBackups(caller)
+                || !code.equals(RestoreHold.confirmationCode(published.state()))) {
             submit.run();
         } else {
             parts.workloads()

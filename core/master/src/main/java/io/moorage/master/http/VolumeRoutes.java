@@ -46,21 +46,26 @@ public final class VolumeRoutes {
     }
 
     private void list(RoutingContext context) {
-        var query = VolumeRow.LIST.parse(new QueryStringDecoder(context.request().uri()).parameters());
+        var query =
+                VolumeRow.LIST.parse(new QueryStringDecoder(context.request().uri()).parameters());
         var caller = Caller.of(context);
         var sight = authority.sight(caller);
         index.survey()
-                .compose(survey -> context.vertx().executeBlocking(() -> {
-                    var rows = visible(caller, survey)
-                            .map(row -> row.toJson(sight, plugin -> authority.mayUse(caller, plugin, true)))
-                            .toList();
-                    var page = query.page(rows, row -> row);
-                    var unavailable = page.putArray("unavailable");
-                    survey.unavailable().stream()
-                            .filter(plugin -> authority.mayUse(caller, plugin, true))
-                            .forEach(plugin -> unavailable.add(plugin.value()));
-                    return new JsonObject(JsonText.print(page));
-                }, false))
+                .compose(survey -> context.vertx()
+                        .executeBlocking(
+                                () -> {
+                                    var rows = visible(caller, survey)
+                                            .map(row ->
+                                                    row.toJson(sight, plugin -> authority.mayUse(caller, plugin, true)))
+                                            .toList();
+                                    var page = query.page(rows, row -> row);
+                                    var unavailable = page.putArray("unavailable");
+                                    survey.unavailable().stream()
+                                            .filter(plugin -> authority.mayUse(caller, plugin, true))
+                                            .forEach(plugin -> unavailable.add(plugin.value()));
+                                    return new JsonObject(JsonText.print(page));
+                                },
+                                false))
                 .onSuccess(json -> Answers.json(context, 200, json))
                 .onFailure(error -> Answers.later(context, "Cannot list the volumes: " + error.getMessage()));
     }
@@ -122,11 +127,11 @@ public final class VolumeRoutes {
         var unmanaged = rows.stream().filter(row -> row.plugin().isEmpty()).findFirst();
         var bindings = rows.stream().map(VolumeRow::bindingId).collect(Collectors.toSet());
         var omitted = survey.rows().stream()
-                .filter(row -> row.plugin().isPresent() && bindings.contains(row.bindingId()) && !ids.contains(row.id()))
+                .filter(row ->
+                        row.plugin().isPresent() && bindings.contains(row.bindingId()) && !ids.contains(row.id()))
                 .findFirst();
         if (unknown.isPresent()) {
-            Answers.refuse(
-                    context, 404, "Volume '%.200s' not found. Run 'moor volume list'.".formatted(unknown.get()));
+            Answers.refuse(context, 404, "Volume '%.200s' not found. Run 'moor volume list'.".formatted(unknown.get()));
         } else if (unmanaged.isPresent() && !survey.unavailable().isEmpty()) {
             Answers.later(context, "A plugin that has volumes is not responding.");
         } else if (unmanaged.isPresent()) {
@@ -134,12 +139,16 @@ public final class VolumeRoutes {
                     context,
                     409,
                     "Cannot %s volume '%s': no plugin manages it. To delete it, run '%s'."
-                            .formatted(action, unmanaged.get().id(), unmanaged.get().destroyCommand()));
+                            .formatted(
+                                    action,
+                                    unmanaged.get().id(),
+                                    unmanaged.get().destroyCommand()));
         } else if (omitted.isPresent()) {
             Answers.refuse(
                     context,
                     409,
-                    "Cannot %s only some volumes of an instance. Add volume '%s'.".formatted(action, omitted.get().id()));
+                    "Cannot %s only some volumes of an instance. Add volume '%s'."
+                            .formatted(action, omitted.get().id()));
         } else if (rows.stream().map(VolumeRow::plugin).distinct().count() > 1) {
             Answers.refuse(context, 409, "Cannot %s the volumes of several plugins in one request.".formatted(action));
         } else {

@@ -127,7 +127,8 @@ record AgentVolume(
     /** Returns the name of the framework that uses it or that reserved it. */
     Optional<String> framework(ClusterState state) {
         return label(VolumeNames.FRAMEWORK_LABEL)
-                .or(() -> task.flatMap(known -> state.decided().framework(known.key().frameworkId()))
+                .or(() -> task.flatMap(
+                                known -> state.decided().framework(known.key().frameworkId()))
                         .map(framework -> framework.info().name()));
     }
 

@@ -17,12 +17,15 @@ public final class RestoredVolumes {
         var reattached = new ArrayList<JsonObject>();
         var unowned = new ArrayList<JsonObject>();
         var byInstance = survey.byBinding().values().stream()
-                .filter(parts -> survey.isFound(parts.getFirst(), true) || attached(survey, parts.getFirst()).isPresent())
+                .filter(parts -> survey.isFound(parts.getFirst(), true)
+                        || attached(survey, parts.getFirst()).isPresent())
                 .collect(Collectors.groupingBy(parts -> List.of(
                         parts.getFirst().role().value(),
-                        attached(survey, parts.getFirst()).orElse(parts.getFirst().key()))));
+                        attached(survey, parts.getFirst())
+                                .orElse(parts.getFirst().key()))));
         for (var rivals : byInstance.values()) {
-            rivals.sort(Comparator.comparing((List<AgentVolume> parts) -> parts.getFirst().active())
+            rivals.sort(Comparator.comparing(
+                            (List<AgentVolume> parts) -> parts.getFirst().active())
                     .thenComparing(parts -> survey.isFound(parts.getFirst(), true))
                     .thenComparingLong(parts -> parts.getFirst().createdMillis())
                     .reversed());
@@ -34,7 +37,8 @@ public final class RestoredVolumes {
                     } else if (survey.isFound(volume, true) && workload.isPresent()) {
                         reattached.add(json(volume, workload, "returns to '%s'".formatted(workload.get())));
                     } else if (survey.isFound(volume, true)) {
-                        unowned.add(json(volume, workload, "was made for '%s', which the backup lacks".formatted(volume.key())));
+                        unowned.add(json(
+                                volume, workload, "was made for '%s', which the backup lacks".formatted(volume.key())));
                     }
                 }
             }

@@ -1,6 +1,5 @@
 package io.moorage.master.volumes;
 
-import io.vertx.core.WorkerExecutor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
@@ -23,6 +22,7 @@ import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -149,10 +149,12 @@ public final class VolumeIndex {
         for (var agent : state.agents()) {
             var abandoned = state.decided()
                     .agent(agent.id())
-                    .filter(admitted -> agent.connected() && !admitted.converted().isEmpty())
+                    .filter(admitted ->
+                            agent.connected() && !admitted.converted().isEmpty())
                     .map(admitted -> admitted.converted()
                             .filter(kind -> !kind.persistent()
-                                    && !names.contains(AgentVolume.labels(kind).getOrDefault(VolumeNames.FRAMEWORK_LABEL, ""))
+                                    && !names.contains(
+                                            AgentVolume.labels(kind).getOrDefault(VolumeNames.FRAMEWORK_LABEL, ""))
                                     && AgentVolume.labels(kind).containsKey(VolumeNames.FRAMEWORK_LABEL)
                                     && agent.used().filter(kind::equals).isEmpty()))
                     .filter(resources -> !resources.isEmpty());
@@ -196,7 +198,10 @@ public final class VolumeIndex {
                         json.path("bindings").forEach(one -> bindings.add(new VolumeSurvey.Binding(plugin.id(), one)));
                     });
                 } catch (CompletionException e) {
-                    LOG.debug("Cannot list the volumes of plugin '{}'.", plugin.id().value(), e);
+                    LOG.debug(
+                            "Cannot list the volumes of plugin '{}'.",
+                            plugin.id().value(),
+                            e);
                     unavailable.add(plugin.id());
                 }
             }
@@ -209,7 +214,8 @@ public final class VolumeIndex {
     }
 
     private static boolean hasBindings(ClusterState state, PluginId plugin) {
-        return state.decided().plugin(plugin).entries().keySet().stream().anyMatch(key -> key.startsWith(PersistentVolumes.TABLE + "/"));
+        return state.decided().plugin(plugin).entries().keySet().stream()
+                .anyMatch(key -> key.startsWith(PersistentVolumes.TABLE + "/"));
     }
 
     /** Returns empty for a plugin that does not report its volumes. */
@@ -227,11 +233,13 @@ public final class VolumeIndex {
         if (survey.state().decided().held() != restoring) {
             return false;
         }
-        var inventories = survey.inventories(restoring, volume -> VolumeSurvey.workload(volume, workloads)
-                .flatMap(row -> plugins.listings().stream()
-                        .filter(plugin -> plugin.description().kinds().contains(row.kind()))
-                        .findFirst())
-                .map(PluginListing::id));
+        var inventories = survey.inventories(
+                restoring,
+                volume -> VolumeSurvey.workload(volume, workloads)
+                        .flatMap(row -> plugins.listings().stream()
+                                .filter(plugin -> plugin.description().kinds().contains(row.kind()))
+                                .findFirst())
+                        .map(PluginListing::id));
         inventories.forEach((plugin, parts) -> parts.forEach(part -> {
             if (ask(plugin, "inventory", part.toJson(), Requester.UNRESTRICTED).status() != 200) {
                 throw new IllegalStateException(

@@ -69,10 +69,11 @@ public final class VolumeRow {
     public ObjectNode toJson(Sight sight, Predicate<PluginId> seesPlugin) {
         var state = survey.state();
         var binding = survey.binding(volume).filter(known -> seesPlugin.test(known.plugin()));
-        var task = volume.task().filter(known -> sight.tasksInRole(state, known.key().frameworkId(), known.role()));
+        var task = volume.task()
+                .filter(known -> sight.tasksInRole(state, known.key().frameworkId(), known.role()));
         var workload = binding.map(known -> known.text("workload")).orElse("");
         var status = status();
-        var other = volume.framework(state).filter(name -> task.isPresent() || sight == Sight.ALL);
+        var other = volume.framework(state).filter(name -> task.isPresent() || sight.equals(Sight.ALL));
         var json = JsonText.object()
                 .put("id", id())
                 .put("agentId", volume.agent().id().value())
@@ -87,8 +88,9 @@ public final class VolumeRow {
                         status.equals("unowned")
                                 ? ""
                                 : workload.isEmpty() ? other.or(volume::creator).orElse("") : workload);
-        task.ifPresent(known -> json.put("frameworkId", known.key().frameworkId().value())
-                .put("taskId", known.key().taskId().value()));
+        task.ifPresent(
+                known -> json.put("frameworkId", known.key().frameworkId().value())
+                        .put("taskId", known.key().taskId().value()));
         binding.ifPresent(known -> {
             json.put("plugin", known.plugin().value());
             for (var field : List.of("detachedAt", "keptUntil", "adoptable", "replaced")) {
@@ -113,7 +115,8 @@ public final class VolumeRow {
         return volume.bindingId().isPresent()
                 && (survey.plugin(volume).isPresent()
                         || framework
-                                .map(name -> !VolumeIndex.frameworkNames(survey.state()).contains(name))
+                                .map(name -> !VolumeIndex.frameworkNames(survey.state())
+                                        .contains(name))
                                 .orElse(survey.unavailable().isEmpty()));
     }
 }

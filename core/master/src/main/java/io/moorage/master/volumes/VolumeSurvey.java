@@ -93,7 +93,9 @@ public final class VolumeSurvey {
     Optional<PluginId> plugin(AgentVolume volume) {
         return binding(volume)
                 .map(Binding::plugin)
-                .or(() -> volume.bindingId().flatMap(id -> volume.framework(state)).map(reporters::get));
+                .or(() -> volume.bindingId()
+                        .flatMap(id -> volume.framework(state))
+                        .map(reporters::get));
     }
 
     /** Returns the bindings whose volumes were destroyed without their scheduler's knowledge. */

@@ -1,15 +1,13 @@
 package io.moorage.workload.supervisor;
 
-import io.moorage.api.scheduler.Request;
-import io.moorage.api.scheduler.Response;
-import io.moorage.workload.volume.VolumeOwner;
-import io.moorage.workload.volume.VolumeRoutes;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
@@ -30,7 +28,9 @@ import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
+import io.moorage.workload.volume.VolumeOwner;
 import io.moorage.workload.volume.VolumeRequest;
+import io.moorage.workload.volume.VolumeRoutes;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;

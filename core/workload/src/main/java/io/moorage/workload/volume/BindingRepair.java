@@ -1,6 +1,5 @@
 package io.moorage.workload.volume;
 
-import java.util.List;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.volume.DetachedVolume.Cause;
@@ -8,6 +7,7 @@ import io.moorage.workload.volume.VolumeBinding.State;
 import io.moorage.workload.volume.VolumeInventory.Found;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -101,7 +101,8 @@ final class BindingRepair {
         }
         return inventory.missing().contains(old.id())
                 || (inventory.restoring()
-                        && (!active(old.id()) || (active(found.id()) && found.key().equals(old.key()))));
+                        && (!active(old.id())
+                                || (active(found.id()) && found.key().equals(old.key()))));
     }
 
     private boolean active(String id) {

@@ -93,11 +93,11 @@ public final class DetachedVolumes {
         adoptable().stream()
                 .filter(other -> VolumeNames.matches(other.key(), key)
                         && bindings.byId(other.id()).orElseThrow().role().equals(role))
-                .forEach(other -> bindings.update(
-                        new DetachedVolume(other.id(), other.key(), other.cause(), other.since(), other.expiry(), false)));
+                .forEach(other -> bindings.update(new DetachedVolume(
+                        other.id(), other.key(), other.cause(), other.since(), other.expiry(), false)));
         var old = find(id).orElseThrow();
-        bindings.update(
-                new DetachedVolume(id, key, old.cause(), old.since(), old.expiry().flatMap(at -> expiry(turn)), true));
+        bindings.update(new DetachedVolume(
+                id, key, old.cause(), old.since(), old.expiry().flatMap(at -> expiry(turn)), true));
         bindings.markUsed(id);
     }
 
@@ -114,8 +114,9 @@ public final class DetachedVolumes {
     void restartRetention(Turn turn) {
         all().stream()
                 .filter(detached -> detached.expiry().isPresent())
-                .forEach(detached -> bindings.update(detached.expiringAt(
-                        expiry(turn).filter(at -> at.compareTo(detached.expiry().get()) > 0).or(detached::expiry))));
+                .forEach(detached -> bindings.update(detached.expiringAt(expiry(turn)
+                        .filter(at -> at.compareTo(detached.expiry().get()) > 0)
+                        .or(detached::expiry))));
     }
 
     void settle(Turn turn) {

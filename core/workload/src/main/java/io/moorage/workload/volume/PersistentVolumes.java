@@ -1,7 +1,5 @@
 package io.moorage.workload.volume;
 
-import java.util.Comparator;
-import java.util.Map;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
@@ -24,9 +22,11 @@ import io.moorage.workload.offer.Verdict;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.volume.VolumeBinding.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -80,9 +80,10 @@ public final class PersistentVolumes {
      * @since 0.3
      */
     public Comparator<VolumeBinding> mostRecentFirst() {
-        return Comparator.<VolumeBinding>comparingLong(binding -> binding.state() == State.KEPT || binding.state() == State.RELEASING
-                        ? bindings.lastUse(binding.id())
-                        : Long.MAX_VALUE)
+        return Comparator.<VolumeBinding>comparingLong(
+                        binding -> binding.state() == State.KEPT || binding.state() == State.RELEASING
+                                ? bindings.lastUse(binding.id())
+                                : Long.MAX_VALUE)
                 .reversed();
     }
 
@@ -287,8 +288,16 @@ public final class PersistentVolumes {
      * @return the task with its volumes and exact resources, for {@link AgentOffer#launch}
      */
     public TaskInfo attach(Turn turn, VolumeRequest request, AgentOffer offer, TaskInfo task) {
-        var binding =
-                find(request.key()).map(known -> new VolumeBinding(known.id(), known.key(), known.role(), known.agentId(), location(offer), known.volumes(), State.BOUND)).orElseGet(() -> create(turn, request, offer));
+        var binding = find(request.key())
+                .map(known -> new VolumeBinding(
+                        known.id(),
+                        known.key(),
+                        known.role(),
+                        known.agentId(),
+                        location(offer),
+                        known.volumes(),
+                        State.BOUND))
+                .orElseGet(() -> create(turn, request, offer));
         bindings.put(binding);
         reservations.unreserve(binding.id()::equals, offer);
         var resources = binding.volumesIn(offer.remaining());
@@ -327,7 +336,8 @@ public final class PersistentVolumes {
         var binding = new VolumeBinding(
                 id, request.key(), offer.role(), offer.agentId(), location(offer), request.volumes(), State.CREATING);
         offer.convert(Bindings.create(
-                binding, reservations.reserveDisks(binding, Reservations.chooseDisks(request, offer), offer, turn.now())));
+                binding,
+                reservations.reserveDisks(binding, Reservations.chooseDisks(request, offer), offer, turn.now())));
         return binding;
     }
 }

@@ -1,6 +1,5 @@
 package io.moorage.workload.volume;
 
-import java.time.Instant;
 import io.moorage.api.Disk;
 import io.moorage.api.Reservation;
 import io.moorage.api.Resource;
@@ -11,6 +10,7 @@ import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.RoleClaim;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,7 +54,8 @@ final class Reservations {
                 || resource.kind().reservation().map(Reservation::role).equals(Optional.of(binding.role()))) {
             return resource;
         }
-        var labels = new TreeMap<>(Map.of(VolumeNames.FRAMEWORK_LABEL, framework, RoleClaim.INSTANCE_LABEL, binding.id()));
+        var labels =
+                new TreeMap<>(Map.of(VolumeNames.FRAMEWORK_LABEL, framework, RoleClaim.INSTANCE_LABEL, binding.id()));
         labels.put(VolumeNames.KEY_LABEL, binding.key());
         labels.put(VolumeNames.TIME_LABEL, String.valueOf(now.toEpochMilli()));
         var reserved = resource.with(resource.kind()

@@ -62,7 +62,9 @@ public final class VolumeRoutes {
                 .put("confirmed", volumes.bindings().isConfirmed(binding.id()) && binding.state() != State.LOST)
                 .put("workload", workload.orElse(""));
         detached.ifPresent(record -> {
-            json.put("detachedAt", record.since().toString()).put("adoptable", record.adoptable()).put("replaced", record.cause() == DetachedVolume.Cause.REPLACED);
+            json.put("detachedAt", record.since().toString())
+                    .put("adoptable", record.adoptable())
+                    .put("replaced", record.cause() == DetachedVolume.Cause.REPLACED);
             volumes.detached().keptUntil(record, turn.now()).ifPresent(at -> json.put("keptUntil", at.toString()));
         });
     }
@@ -77,7 +79,8 @@ public final class VolumeRoutes {
 
     /** Returns the requested bindings, or an empty list unless all of them exist and are the caller's. */
     private List<VolumeBinding> select(Turn turn, JsonNode body) {
-        var ids = body.path("ids").valueStream().map(JsonNode::asText).distinct().toList();
+        var ids =
+                body.path("ids").valueStream().map(JsonNode::asText).distinct().toList();
         var found = ids.stream()
                 .flatMap(id -> volumes.findById(id).stream())
                 .filter(binding -> turn.caller().owns(binding.role()))
@@ -94,7 +97,11 @@ public final class VolumeRoutes {
                 .toList();
         var rejection = inWorkload(selected)
                 .or(() -> Optional.of("they are in different roles.")
-                        .filter(text -> selected.stream().map(VolumeBinding::role).distinct().count() > 1))
+                        .filter(text -> selected.stream()
+                                        .map(VolumeBinding::role)
+                                        .distinct()
+                                        .count()
+                                > 1))
                 .or(() -> detached.size() < selected.size()
                         ? Optional.of("they still belong to the removed workload. Submit it again to use them.")
                         : owner.restore(turn, workload, detached));

@@ -1,6 +1,5 @@
 package io.moorage.engines.cluster;
 
-import io.moorage.workload.volume.VolumeOwner;
 import io.moorage.api.Blob;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
@@ -14,6 +13,7 @@ import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import io.moorage.workload.task.InstanceTracker;
 import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeOwner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +149,9 @@ public final class Clusters implements VolumeOwner {
 
     @Override
     public boolean exists(String workload) {
-        return find(workload).filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE).isPresent();
+        return find(workload)
+                .filter(cluster -> cluster.phase() == Cluster.Phase.ACTIVE)
+                .isPresent();
     }
 
     @Override

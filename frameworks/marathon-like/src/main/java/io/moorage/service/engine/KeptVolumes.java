@@ -97,7 +97,8 @@ final class KeptVolumes implements VolumeOwner {
         }
         // Restoring marks each as used, so the one with the newest data comes last.
         var ordered = kept.stream()
-                .sorted(Comparator.comparing(this::binding, volumes.mostRecentFirst().reversed()))
+                .sorted(Comparator.comparing(
+                        this::binding, volumes.mostRecentFirst().reversed()))
                 .toList();
         var app = state.app(id.get()).map(App::definition);
         if (app.isEmpty()) {
@@ -125,8 +126,9 @@ final class KeptVolumes implements VolumeOwner {
     private Optional<String> mismatch(AppDefinition app, List<DetachedVolume> kept) {
         var role = binding(kept.getFirst()).role();
         if (!role.equals(app.roles().role())) {
-            return Optional.of("it is not in role '%s', and volumes never change their role. Choose an app in that role."
-                    .formatted(role.value()));
+            return Optional.of(
+                    "it is not in role '%s', and volumes never change their role. Choose an app in that role."
+                            .formatted(role.value()));
         }
         return kept.stream()
                 .filter(one -> !app.resident() || !detached.suits(one.id(), ResidentVolumes.request(app, one.key())))

@@ -1,7 +1,5 @@
 package io.moorage.service.engine;
 
-import java.time.Duration;
-import io.moorage.workload.volume.VolumeRoutes;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.AgentFate;
@@ -13,6 +11,8 @@ import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
+import io.moorage.workload.volume.VolumeRoutes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

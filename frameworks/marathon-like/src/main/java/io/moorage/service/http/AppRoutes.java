@@ -87,7 +87,8 @@ final class AppRoutes {
             case "DELETE" ->
                 engine.view(turn).app(id, true).isPresent()
                         ? MarathonAnswer.refused(Refusal.noApp(id))
-                        : change(engine.commands().delete(turn, id, call.flag("force", true), call.flag("wipe", false)));
+                        : change(
+                                engine.commands().delete(turn, id, call.flag("force", true), call.flag("wipe", false)));
             default -> Api.method(call, "GET, PUT, PATCH or DELETE");
         });
     }

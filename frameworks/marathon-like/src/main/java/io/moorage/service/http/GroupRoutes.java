@@ -54,7 +54,8 @@ final class GroupRoutes {
                         update -> call.flag("dryRun", false)
                                 ? plan(turn, update)
                                 : AppRoutes.together(engine.groups().update(turn, update, force)));
-            case "DELETE" -> AppRoutes.together(engine.groups().delete(turn, group.get(), force, call.flag("wipe", false)));
+            case "DELETE" ->
+                AppRoutes.together(engine.groups().delete(turn, group.get(), force, call.flag("wipe", false)));
             default -> Api.method(call, "GET, POST, PUT, PATCH or DELETE");
         };
     }

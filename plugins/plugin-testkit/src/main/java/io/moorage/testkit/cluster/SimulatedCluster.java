@@ -1,6 +1,5 @@
 package io.moorage.testkit.cluster;
 
-import io.moorage.workload.TurnScheduler;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
@@ -18,6 +17,7 @@ import io.moorage.simulation.SimNetwork;
 import io.moorage.simulation.Weather;
 import io.moorage.testkit.io.FakeIo;
 import io.moorage.testkit.io.TestRequests;
+import io.moorage.workload.TurnScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -285,9 +285,10 @@ public final class SimulatedCluster {
      */
     public Answer request(String method, String pathAndQuery, String body) {
         var request = requests.build(method, pathAndQuery, Map.of("content-type", "application/json"), body);
-        if (!request.path().startsWith(TurnScheduler.VOLUMES_PATH) && scheduler.describe().servedPaths().stream()
-                .noneMatch(prefix ->
-                        request.path().equals(prefix) || request.path().startsWith(prefix + "/"))) {
+        if (!request.path().startsWith(TurnScheduler.VOLUMES_PATH)
+                && scheduler.describe().servedPaths().stream()
+                        .noneMatch(prefix ->
+                                request.path().equals(prefix) || request.path().startsWith(prefix + "/"))) {
             return new Answer(404, "No plugin serves '%s'.".formatted(request.path()));
         }
         var answer = new AtomicReference<Answer>();
