@@ -36,8 +36,8 @@ final class TaskMetrics {
             new Statistic(
                     "cpus_nr_throttled", "cpu_throttled_periods_total", "Periods in which the CPU limit was reached."),
             new Statistic("cpus_throttled_time_secs", "cpu_throttled_seconds_total", "Time spent throttled."),
-            new Statistic("mem_rss_bytes", "memory_rss_bytes", "Resident memory, without the page cache."),
-            new Statistic("mem_cache_bytes", "memory_cache_bytes", "Page cache and tmpfs."),
+            new Statistic("mem_rss_bytes", "memory_rss_bytes", "Resident and shared memory, without the page cache."),
+            new Statistic("mem_cache_bytes", "memory_cache_bytes", "Page cache."),
             new Statistic("threads", "threads", "Threads of all processes."),
             new Statistic(
                     "net_rx_bytes", "network_receive_bytes_total", "Bytes received on the container's own network."),

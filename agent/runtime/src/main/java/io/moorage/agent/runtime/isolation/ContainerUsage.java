@@ -173,19 +173,26 @@ public final class ContainerUsage {
         }
     }
 
-    /** Version 1 has its sums over inner cgroups under names of their own. */
-    private static void memory(Path cgroup, SortedMap<String, Number> usage) {
+    /**
+     * Version 1 has its sums over inner cgroups under names of their own. The kernel counts shared memory and tmpfs as
+     * file memory, but cannot reclaim them like the page cache, so they count as resident here.
+     */
+    static void memory(Path cgroup, SortedMap<String, Number> usage) {
         put(usage, "mem_total_bytes", number(cgroup.resolve("memory.usage_in_bytes")));
         put(usage, "mem_total_bytes", number(cgroup.resolve("memory.current")));
         put(usage, "mem_total_memsw_bytes", number(cgroup.resolve("memory.memsw.usage_in_bytes")));
         put(usage, "mem_swap_bytes", number(cgroup.resolve("memory.swap.current")));
         var stat = numbers(cgroup.resolve("memory.stat"));
         for (var names : List.of(
-                List.of("anon", "file", "file_mapped"), List.of("total_rss", "total_cache", "total_mapped_file"))) {
-            put(usage, "mem_rss_bytes", stat.get(names.get(0)));
-            put(usage, "mem_anon_bytes", stat.get(names.get(0)));
-            put(usage, "mem_file_bytes", stat.get(names.get(1)));
-            put(usage, "mem_cache_bytes", stat.get(names.get(1)));
+                List.of("anon", "file", "file_mapped", "shmem"),
+                List.of("total_rss", "total_cache", "total_mapped_file", "total_shmem"))) {
+            Long anonymous = stat.get(names.get(0));
+            Long file = stat.get(names.get(1));
+            long shared = stat.getOrDefault(names.get(3), 0L);
+            put(usage, "mem_rss_bytes", anonymous == null ? null : anonymous + shared);
+            put(usage, "mem_anon_bytes", anonymous);
+            put(usage, "mem_file_bytes", file);
+            put(usage, "mem_cache_bytes", file == null ? null : Math.max(0, file - shared));
             put(usage, "mem_mapped_file_bytes", stat.get(names.get(2)));
         }
         put(usage, "mem_swap_bytes", stat.get("total_swap"));

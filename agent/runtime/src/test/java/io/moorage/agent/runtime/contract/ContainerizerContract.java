@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.isolation.ContainerUsage;
 import io.moorage.api.AgentId;
@@ -431,6 +432,22 @@ public abstract class ContainerizerContract {
         assertThat(usage.get("processes").intValue()).isBetween(1, 3);
         assertThat(usage.get("mem_rss_bytes").longValue()).isBetween(0L, 64L * 1024 * 1024);
         assertThat(usage.containsKey("mem_total_bytes")).isEqualTo(hasCgroupsOfItsOwn());
+    }
+
+    @Test
+    void shouldCountSharedMemoryAsUsed() {
+        // given a deleted file in shared memory that the task keeps open
+        assumeTrue(hasCgroupsOfItsOwn(), "needs cgroups");
+        var task = shell("f=/dev/shm/$MOORAGE_TASK_TOKEN; exec 3>$f; rm $f; head -c 20000000 /dev/zero >&3; sleep 600");
+
+        // when
+        containerizer.launch(task);
+        long pid = events.started(task.containerId()).pid();
+
+        // then
+        Await.until(
+                "its shared memory is counted",
+                () -> ContainerUsage.now().of(pid).getOrDefault("mem_rss_bytes", 0).longValue() >= 20_000_000);
     }
 
     protected boolean hasCgroupsOfItsOwn() {
