@@ -65,6 +65,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} free."
 
+      - alert: MoorageInodesNearlyExhausted
+        expr: moorage_disk_free_inodes / (moorage_disk_inodes > 0) < 0.15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} of its inodes free."
+
       - alert: MoorageHeapNearLimit
         expr: >-
           min_over_time(jvm_memory_used_bytes{job=~"moorage-.*",area="heap"}[5m])

@@ -15,6 +15,8 @@ tests:
       - {series: 'moorage_commits_total', values: 0+1x30 31+1x30}
       - {series: 'moorage_disk_free_bytes', values: 16+0x30 14+0x30}
       - {series: 'moorage_disk_size_bytes', values: 100+0x30 100+0x30}
+      - {series: 'moorage_disk_free_inodes', values: 16+0x30 14+0x30}
+      - {series: 'moorage_disk_inodes', values: 100+0x30 100+0x30}
       - {series: 'jvm_memory_used_bytes{job="moorage-masters",area="heap"}', values: 84+0x30 86+0x30}
       - {series: 'jvm_memory_max_bytes{job="moorage-masters",area="heap"}', values: 100+0x30 100+0x30}
       - {series: 'moorage_workload_ready{kind="service"}', values: 2+0x30 1+0x30}
@@ -42,6 +44,7 @@ tests:
           - {labels: '{alertname="MoorageStateNearLimit"}', value: 1}
           - {labels: '{alertname="MoorageSlowCommits"}', value: 1}
           - {labels: '{alertname="MoorageDiskNearlyFull"}', value: 1}
+          - {labels: '{alertname="MoorageInodesNearlyExhausted"}', value: 1}
           - {labels: '{alertname="MoorageHeapNearLimit"}', value: 1}
           - {labels: '{alertname="MoorageServiceBelowInstanceCount"}', value: 1}
           - {labels: '{alertname="MoorageServiceCrashLooping"}', value: 1}

@@ -16,20 +16,20 @@ import io.moorage.engine.state.RestoreHold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 @Command(
         name = "doctor",
         description = "Check the client, masters and agents for problems; exits with 0 if there are none.")
 final class DoctorVerb extends AskingVerb {
-    private static final long DATA_FREE_BYTES_MIN = 1L << 30;
-
     private static final double BYTES_PER_MIB = 1 << 20;
 
     private record Finding(boolean good, boolean warning, String subject, String sentence) {}
 
     private final List<Finding> findings = new ArrayList<>();
     private ExitCode worst = ExitCode.OK;
+    private Optional<DiskCheck> localDisk = Optional.empty();
 
     DoctorVerb(Surroundings surroundings) {
         super(surroundings);
@@ -73,6 +73,7 @@ final class DoctorVerb extends AskingVerb {
         } else {
             bad("ready", missing(ready));
         }
+        masterDisk(master);
         if (RestoreVerb.isHeld(master)) {
             bad("restore", RestoreHold.MESSAGE);
         }
@@ -176,17 +177,23 @@ final class DoctorVerb extends AskingVerb {
     }
 
     private void data() {
-        CurrentMaster.read(surroundings()).ifPresent(current -> {
-            long free = current.data().toFile().getUsableSpace();
-            if (free > 0 && free < DATA_FREE_BYTES_MIN) {
-                bad(
-                        "disk",
-                        "only %s free in '%s'; the registry rejects writes when the disk is full."
-                                .formatted(Words.mebibytes(free >> 20), current.data()));
-            } else if (free > 0) {
-                good("disk", "%s free in '%s'.".formatted(Words.mebibytes(free >> 20), current.data()));
-            }
-        });
+        localDisk = CurrentMaster.read(surroundings()).flatMap(current -> DiskCheck.of(current.data()));
+        localDisk.ifPresent(this::disk);
+    }
+
+    /** Skips the disk that was checked locally. A caller who may not read the master's metrics gets no finding. */
+    private void masterDisk(MasterClient master) {
+        DiskCheck.ofMetrics(master.get("/metrics").text())
+                .filter(remote -> localDisk.filter(remote::sameSize).isEmpty())
+                .ifPresent(this::disk);
+    }
+
+    private void disk(DiskCheck check) {
+        if (check.critical()) {
+            bad("disk", check.sentence());
+        } else {
+            findings.add(new Finding(true, check.fewInodes(), "disk", check.sentence()));
+        }
     }
 
     private void good(String subject, String sentence) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.moorage.cli.client.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Tag("faults")
 class TaskDiskTest {
+    private static final String BATCH = "/moorage/v1/batch";
     private static final String WRITE_DATA = "while :; do head -c 20000000 /dev/zero >> data; sleep 1; done";
 
     @Test
@@ -82,6 +84,33 @@ class TaskDiskTest {
             machine.await("its sandbox is deleted", () -> Optional.of(writer).filter(Files::notExists));
             assertThat(machine.running("talker", "").path("id").asText()).isEqualTo(talker);
             assertThat(machine.agent.alive()).isTrue();
+        } finally {
+            Keepers.endBelow(disk);
+            assertThat(shell(disk, "umount -l \"$PWD\"")).isZero();
+        }
+    }
+
+    @Test
+    @Tag("root")
+    void shouldTreatFewInodesAsDiskPressure(@TempDir Path disk) throws Exception {
+        assumeTrue(shell(disk, "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$PWD\"") == 0, "Mounting requires root.");
+        try (var machine = new OneMachine(Optional.of(disk), "--runtime=process")) {
+            // when a burst of tasks needs several times the inodes of the disk
+            machine.client
+                    .post(BATCH, Optional.of(Json.read("{\"id\":\"many\",\"array\":400,\"command\":\"true\"}")))
+                    .orFail("Cannot submit the job.", "");
+
+            // then
+            machine.await(
+                    "all have succeeded",
+                    () -> Optional.of(machine.json(BATCH + "/many").path("state").asText())
+                            .filter("succeeded"::equalsIgnoreCase));
+
+            // when one task keeps creating files
+            start(machine, "creator", "while :; do i=$((i+1)); true >f$i || sleep 1; done");
+
+            // then
+            awaitFailure(machine, "creator", "few free inodes");
         } finally {
             Keepers.endBelow(disk);
             assertThat(shell(disk, "umount -l \"$PWD\"")).isZero();

@@ -76,6 +76,7 @@ public final class Agent implements AutoCloseable {
     private final Containerizers containerizers;
     private final OldSandboxes old;
     private final DiskWatch disk;
+    private final DiskWarning diskWarning = new DiskWarning(states -> offer(new AgentInput.RuntimesChanged(states)));
     private final UsageReporter usage;
     private final AgentMetrics metrics;
     private final AgentHttp http;
@@ -165,7 +166,7 @@ public final class Agent implements AutoCloseable {
         closers.push(loop);
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
-        disk = new DiskWatch(settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer);
+        disk = new DiskWatch(settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer, diskWarning);
         closers.push(disk);
         executors = new ExecutorApi(
                 vertx,
@@ -243,7 +244,7 @@ public final class Agent implements AutoCloseable {
             }
         });
         loop.start(new AgentInput.Started(bootId));
-        runtimes.subscribe(states -> offer(new AgentInput.RuntimesChanged(states)));
+        runtimes.subscribe(diskWarning::runtimesChanged);
         runtimes.subscribeResources(settings.resources(), total -> offer(new AgentInput.ResourcesChanged(total)));
         plugins.ifPresent(loaded -> loaded.start(states -> offer(new AgentInput.PluginsChanged(states))));
         link.start();
@@ -299,6 +300,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void heard(ContainerEvent event) {
+        disk.afterLaunch(event.containerId());
         if (event instanceof ContainerEvent.Failed) {
             launchErrors.incrementAndGet();
         } else if (event instanceof ContainerEvent.Exited exited) {
@@ -327,8 +329,8 @@ public final class Agent implements AutoCloseable {
             case AgentOutput.CloseLink close -> link.close(close.linkId(), close.sentence());
             case AgentOutput.KeepVolumes order -> volumes.keep(order);
             case AgentOutput.Launch launch -> {
+                disk.beforeLaunch(launch.config());
                 GroupSandbox.prepare(launch.config());
-                disk.launched(launch.config());
                 containerizers.launch(executors.withAccess(TaskTerminal.wrap(launch.config()), executorEndpoint));
             }
             case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());

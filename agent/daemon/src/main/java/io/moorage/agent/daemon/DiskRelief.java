@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.daemon.journal.Recovery;
 import java.io.IOException;
@@ -9,14 +10,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Frees space on a nearly full disk without harming tasks: deletes old sandboxes, then trims the largest logs. Used by one thread. */
 public final class DiskRelief {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRelief.class);
-    private static final long RESERVE_BYTES_MAX = 1L << 30;
     private static final long LOG_BYTES_MIN = 1 << 20;
+
+    /** A start unpacks plugins, which takes about as many files as this many launches. */
+    private static final int START_LAUNCHES = 100;
 
     private final Path workDirectory;
     private final OldSandboxes sandboxes;
@@ -29,7 +33,7 @@ public final class DiskRelief {
 
     /** Makes room for a process that is about to start this agent. Does nothing if the agent is running. */
     public static void beforeStart(Path dataDirectory, Path workDirectory) {
-        if (spareBytes(workDirectory) >= 0) {
+        if (DiskSpace.read(workDirectory).hasRoomFor(START_LAUNCHES)) {
             return;
         }
         try {
@@ -38,7 +42,7 @@ public final class DiskRelief {
                 var image = Recovery.read(dataDirectory.resolve("journal")).image();
                 try (var old = new OldSandboxes(
                         workDirectory, SandboxRetention.DEFAULT, () -> image, InstantSource.system())) {
-                    new DiskRelief(workDirectory, old).free();
+                    new DiskRelief(workDirectory, old).free(() -> START_LAUNCHES);
                 }
             }
         } catch (IOException e) {
@@ -46,24 +50,16 @@ public final class DiskRelief {
         }
     }
 
-    /** The space that should stay free: a tenth of the disk, at most 1 GiB. */
-    static long reserveBytes(Path directory) {
-        return Math.min(directory.toFile().getTotalSpace() / 10, RESERVE_BYTES_MAX);
+    /** Frees space for the reserve and the starting tasks, and returns whether the reserve is restored. */
+    boolean free(IntSupplier starting) throws IOException {
+        if (sandboxes.removeOldestUntil(() -> DiskSpace.read(workDirectory).hasRoomFor(starting.getAsInt()))) {
+            return true;
+        }
+        return (!lacksBytes() || trimLogs()) && DiskSpace.read(workDirectory).missingInodes() <= 0;
     }
 
-    /** The free space beyond the reserve; negative under disk pressure. */
-    static long spareBytes(Path directory) {
-        return directory.toFile().getUsableSpace() - reserveBytes(directory);
-    }
-
-    /** Frees space until the reserve is restored, and returns whether it is. */
-    boolean free() throws IOException {
-        sandboxes.removeOldestUntil(this::enough);
-        return enough() || trimLogs();
-    }
-
-    private boolean enough() {
-        return spareBytes(workDirectory) >= 0;
+    private boolean lacksBytes() {
+        return DiskSpace.read(workDirectory).missingBytes() > 0;
     }
 
     /** Halves the largest log until there is enough space. */
@@ -73,7 +69,7 @@ public final class DiskRelief {
             TaskLog.of(sandbox).forEach(log -> sizes.put(log, log.keptBytes()));
         }
         reported.retainAll(sizes.keySet());
-        while (!enough()) {
+        while (lacksBytes()) {
             var largest = sizes.entrySet().stream()
                     .filter(log -> log.getValue() > LOG_BYTES_MIN + 2 * TaskLog.TRIM_UNIT_BYTES)
                     .max(Map.Entry.comparingByValue());

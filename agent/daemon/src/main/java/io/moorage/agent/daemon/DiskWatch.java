@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.DiskSpace;
+import io.moorage.agent.daemon.disk.SandboxInodes;
 import io.moorage.agent.daemon.disk.SandboxUsage;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.engine.AgentImage;
@@ -16,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,14 +28,18 @@ import org.slf4j.LoggerFactory;
 /** Enforces {@link SandboxLimits} and reacts to disk pressure. Each check has its own thread, because measuring sandboxes can be slow. */
 final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+    private static final String WRITE_LESS = "Raise its disk resource or write less.";
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration TRIM_INTERVAL = Duration.ofMillis(250);
     private static final Duration INTERVAL_MIN = Duration.ofMillis(10);
     private static final Duration EVICTION_WAIT = Duration.ofSeconds(30);
     private static final Duration MEASURE_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration LAUNCH_WAIT_MAX = Duration.ofSeconds(1);
 
     /** Free space is checked again before a writer of this speed could exhaust it. */
     private static final long WRITE_BYTES_PER_MILLI = 4 << 20;
+
+    private static final long INODES_PER_MILLI = 100;
 
     private final Path workDirectory;
     private final SandboxLimits limits;
@@ -40,10 +48,17 @@ final class DiskWatch implements AutoCloseable {
     private final Consumer<AgentInput> agent;
     private final Map<TaskLog, ContainerId> logs = new ConcurrentHashMap<>();
     private final Set<TaskLog> untrimmable = ConcurrentHashMap.newKeySet();
+    private final Set<ContainerId> starting = ConcurrentHashMap.newKeySet();
+    private final Semaphore checkNow = new Semaphore(0);
+    private final Semaphore relieved = new Semaphore(0);
+    private final DiskWarning warning;
     private final List<Thread> threads = new ArrayList<>();
     private Optional<ContainerId> evicted = Optional.empty();
     private long nextEvictionNanos = System.nanoTime();
     private boolean warned;
+
+    /** Whether launches should not wait for space, because the last attempt to free some failed or is slow. */
+    private volatile boolean stuck;
 
     /** A check, which returns the pause until its next run. */
     private interface Check {
@@ -55,31 +70,56 @@ final class DiskWatch implements AutoCloseable {
             SandboxLimits limits,
             OldSandboxes old,
             Supplier<AgentImage> image,
-            Consumer<AgentInput> agent) {
+            Consumer<AgentInput> agent,
+            DiskWarning warning) {
         this.workDirectory = workDirectory;
         this.limits = limits;
         this.image = image;
         this.agent = agent;
+        this.warning = warning;
         relief = new DiskRelief(workDirectory, old);
-        running().forEach(this::launched);
+        running().forEach(this::watchLogs);
     }
 
     void start() throws IOException {
         Files.createDirectories(workDirectory);
-        repeat("disk-pressure", this::checkPressure);
+        repeat("disk-pressure", checkNow, this::checkPressure);
         if (limits.logBytesMax().isPresent()) {
-            repeat("task-log-limit", () -> {
+            repeat("task-log-limit", new Semaphore(0), () -> {
                 trimLogs();
                 return TRIM_INTERVAL;
             });
         }
         if (limits.enforceQuota()) {
-            repeat("disk-quota", this::checkQuotas);
+            repeat("disk-quota", new Semaphore(0), this::checkQuotas);
         }
     }
 
+    /** Called before a launch. Under disk pressure it waits briefly for space, which a burst would exhaust between two checks. */
+    void beforeLaunch(ContainerConfig container) {
+        watchLogs(container);
+        starting.add(container.containerId());
+        if (DiskSpace.read(workDirectory).hasRoomFor(starting.size())) {
+            return;
+        }
+        relieved.drainPermits();
+        checkNow.release();
+        try {
+            if (!stuck && !relieved.tryAcquire(LAUNCH_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+                stuck = true;
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Called when a container has started, failed or exited, and so needs no more files from the agent. */
+    void afterLaunch(ContainerId container) {
+        starting.remove(container);
+    }
+
     /** Registers a container, so that its logs are trimmed even if it exits between two checks. */
-    void launched(ContainerConfig container) {
+    private void watchLogs(ContainerConfig container) {
         if (limits.logBytesMax().isPresent()) {
             TaskLog.of(Path.of(container.sandbox())).forEach(log -> logs.put(log, container.containerId()));
         }
@@ -109,7 +149,7 @@ final class DiskWatch implements AutoCloseable {
                 .toList();
         for (var usage : SandboxUsage.measure(limited)) {
             if (usage.excessBytes() > 0 && exceedsQuotaOnceTrimmed(usage)) {
-                kill(usage, "Disk limit exceeded");
+                kill(usage.container(), "Disk limit exceeded: %s. %s".formatted(usage.describe(), WRITE_LESS));
             }
         }
         return limits.quotaInterval();
@@ -136,37 +176,70 @@ final class DiskWatch implements AutoCloseable {
             evicted = Optional.empty();
             nextEvictionNanos = System.nanoTime();
         }
-        if (DiskRelief.spareBytes(workDirectory) >= 0 || relief.free()) {
+        starting.removeIf(container -> !isRunning(container));
+        boolean enough = DiskSpace.read(workDirectory).hasRoomFor(starting.size()) || relief.free(starting::size);
+        stuck = !enough;
+        relieved.drainPermits();
+        relieved.release();
+        var space = DiskSpace.read(workDirectory);
+        if (enough) {
             warned = false;
-            long millis = workDirectory.toFile().getUsableSpace() / WRITE_BYTES_PER_MILLI;
-            return Duration.ofMillis(Math.clamp(millis, INTERVAL_MIN.toMillis(), INTERVAL.toMillis()));
+            warning.clear();
+            return pause(space);
         }
         if (System.nanoTime() - nextEvictionNanos >= 0) {
-            evict();
+            evict(space);
+        }
+        if (evicted.isEmpty()) {
+            warning.diskChanged(space);
         }
         return evicted.isPresent() ? TRIM_INTERVAL : INTERVAL;
     }
 
-    private void evict() throws IOException {
-        var victim = SandboxUsage.toEvict(
-                SandboxUsage.measure(running()),
-                -DiskRelief.spareBytes(workDirectory),
-                DiskRelief.reserveBytes(workDirectory) / 10);
-        victim.ifPresent(usage -> kill(usage, "Evicted because the agent's disk is nearly full"));
-        evicted = victim.map(usage -> usage.container().containerId());
-        nextEvictionNanos = System.nanoTime() + (victim.isPresent() ? EVICTION_WAIT : MEASURE_INTERVAL).toNanos();
-        if (victim.isEmpty() && !warned) {
+    private static Duration pause(DiskSpace space) {
+        long millis = Math.min(
+                space.freeBytes() / WRITE_BYTES_PER_MILLI,
+                space.inodes().limited() ? space.inodes().free() / INODES_PER_MILLI : Long.MAX_VALUE);
+        return Duration.ofMillis(Math.clamp(millis, INTERVAL_MIN.toMillis(), INTERVAL.toMillis()));
+    }
+
+    private void evict(DiskSpace space) throws IOException {
+        evicted = space.missingBytes() > 0 ? evictForBytes() : Optional.empty();
+        if (evicted.isEmpty() && space.missingInodes() > 0) {
+            evicted = evictForInodes();
+        }
+        nextEvictionNanos = System.nanoTime() + (evicted.isPresent() ? EVICTION_WAIT : MEASURE_INTERVAL).toNanos();
+        if (evicted.isEmpty() && !warned) {
             warned = true;
             LOG.warn(
-                    "The disk of '{}' is nearly full, and evicting tasks would not help. Free some space.",
-                    workDirectory);
+                    "The disk of '{}' is nearly full, and evicting tasks would not help. Free some {}.",
+                    workDirectory,
+                    space.missingBytes() > 0 ? "space" : "inodes by deleting files");
         }
     }
 
-    private void kill(SandboxUsage usage, String cause) {
-        var message = "%s: %s. Raise its disk resource or write less.".formatted(cause, usage.describe());
-        agent.accept(new AgentInput.DiskExceeded(usage.container().containerId(), message));
+    private Optional<ContainerId> evictForBytes() throws IOException {
+        var usages = SandboxUsage.measure(running());
+        var space = DiskSpace.read(workDirectory);
+        return SandboxUsage.toEvict(usages, space.missingBytes(), space.reserveBytes() / 10)
+                .map(usage -> kill(
+                        usage.container(),
+                        "Evicted because the agent's disk is nearly full: %s. %s".formatted(usage.describe(), WRITE_LESS)));
+    }
+
+    private Optional<ContainerId> evictForInodes() throws IOException {
+        var counts = SandboxInodes.count(running());
+        return SandboxInodes.toEvict(counts, DiskSpace.read(workDirectory))
+                .map(most -> kill(
+                        most.container(),
+                        "Evicted because the agent's disk has few free inodes: task '%s' has %d files in its sandbox. Create fewer files."
+                                .formatted(most.container().task().taskId().value(), most.inodes())));
+    }
+
+    private ContainerId kill(ContainerConfig container, String message) {
+        agent.accept(new AgentInput.DiskExceeded(container.containerId(), message));
         LOG.warn("{}", message);
+        return container.containerId();
     }
 
     private boolean isRunning(ContainerId id) {
@@ -177,11 +250,13 @@ final class DiskWatch implements AutoCloseable {
         return image.get().runningContainers();
     }
 
-    private void repeat(String name, Check check) {
+    private void repeat(String name, Semaphore wakeUp, Check check) {
         threads.add(Thread.ofPlatform().daemon().name(name).start(() -> {
             try {
                 while (true) {
-                    Thread.sleep(attempt(name, check));
+                    if (wakeUp.tryAcquire(attempt(name, check).toMillis(), TimeUnit.MILLISECONDS)) {
+                        wakeUp.drainPermits();
+                    }
                 }
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.disk.Subdirectories;
 import io.moorage.agent.engine.AgentImage;
@@ -12,13 +13,16 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -39,7 +43,12 @@ final class OldSandboxes implements AutoCloseable {
     private final Supplier<AgentImage> image;
     private final InstantSource clock;
     private final ScheduledThreadPoolExecutor thread;
+    private final AtomicLong removed = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
     private volatile Look last;
+
+    /** Finished sandboxes, oldest first. Listing them again for every launch would take too long on a large disk. */
+    private final Deque<Path> removable = new ArrayDeque<>();
 
     /** One look through all sandboxes; written by the thread that looks until it is the last one. */
     private static final class Look {
@@ -47,17 +56,11 @@ final class OldSandboxes implements AutoCloseable {
         private final Duration allowed;
 
         private final Instant oldest;
-        /** Since the agent's start, as are the failures. */
-        private long removed;
-
-        private long failed;
         /** Sandboxes of tasks that are over and may stay. */
         private long waiting;
 
-        Look(Duration allowed, Instant now, long removed, long failed) {
+        Look(Duration allowed, Instant now) {
             this.allowed = allowed;
-            this.removed = removed;
-            this.failed = failed;
             oldest = now.minus(allowed);
         }
     }
@@ -68,7 +71,7 @@ final class OldSandboxes implements AutoCloseable {
         this.retention = retention;
         this.image = image;
         this.clock = clock;
-        last = new Look(retention.allowed(0), clock.instant(), 0, 0); // nobody has looked at the disk yet
+        last = new Look(retention.allowed(0), clock.instant()); // nobody has looked at the disk yet
         thread = new ScheduledThreadPoolExecutor(1, task -> {
             var made = new Thread(task, "old-sandboxes");
             made.setDaemon(true);
@@ -88,7 +91,7 @@ final class OldSandboxes implements AutoCloseable {
     private void lookAndGoOn() {
         long from = System.nanoTime();
         try {
-            look(diskUsage());
+            look(DiskSpace.read(workDirectory).usage());
         } catch (IOException | RuntimeException e) {
             LOG.warn("Failed to clean up old sandboxes in '{}'.", workDirectory, e);
         }
@@ -98,38 +101,47 @@ final class OldSandboxes implements AutoCloseable {
         }
     }
 
-    private double diskUsage() throws IOException {
-        var disk = Files.getFileStore(workDirectory);
-        return disk.getTotalSpace() == 0 ? 0 : 1 - (double) disk.getUsableSpace() / disk.getTotalSpace();
-    }
-
-    /** Once through all sandboxes, those of earlier ids of this agent, too. */
-    synchronized void look(double diskUsage) throws IOException {
-        var look = new Look(retention.allowed(diskUsage), clock.instant(), last.removed, last.failed);
+    /** Once through all sandboxes, those of earlier ids of this agent, too. Removal under disk pressure continues meanwhile. */
+    void look(double diskUsage) throws IOException {
+        var look = new Look(retention.allowed(diskUsage), clock.instant());
         for (var run : all()) {
-            if (isOver(run) && isExpired(run, look)) {
-                remove(run, look);
+            synchronized (this) {
+                if (isOver(run) && Files.exists(run) && isExpired(run, look)) {
+                    remove(run);
+                }
             }
         }
         last = look;
     }
 
-    /** Removes the sandboxes of finished tasks regardless of their age, oldest first, until there is enough space. */
-    synchronized void removeOldestUntil(BooleanSupplier enough) throws IOException {
-        var look = new Look(last.allowed, clock.instant(), last.removed, last.failed);
-        var finished = all().stream()
-                .filter(this::isOver)
-                .map(run -> Map.entry(run, finishedMillis(run)))
-                .sorted(Map.Entry.comparingByValue())
-                .toList();
-        for (var run : finished) {
-            if (enough.getAsBoolean()) {
-                look.waiting++;
-            } else {
-                remove(run.getKey(), look);
+    /** Removes the sandboxes of finished tasks regardless of their age, oldest first, and returns whether that was enough. */
+    synchronized boolean removeOldestUntil(BooleanSupplier enough) throws IOException {
+        boolean done = removeListedUntil(enough);
+        if (!done) {
+            all().stream()
+                    .filter(this::isOver)
+                    .map(run -> Map.entry(run, finishedMillis(run)))
+                    .sorted(Map.Entry.comparingByValue())
+                    .forEach(run -> removable.add(run.getKey()));
+            done = removeListedUntil(enough);
+        }
+        var look = new Look(last.allowed, clock.instant());
+        look.waiting = removable.size();
+        last = look;
+        return done;
+    }
+
+    private boolean removeListedUntil(BooleanSupplier enough) {
+        while (!enough.getAsBoolean()) {
+            var run = removable.poll();
+            if (run == null) {
+                return false;
+            }
+            if (Files.exists(run)) {
+                remove(run);
             }
         }
-        last = look;
+        return true;
     }
 
     /** A sandbox without a mark finished after all marked ones. */
@@ -166,34 +178,45 @@ final class OldSandboxes implements AutoCloseable {
     SortedMap<String, Double> metrics() {
         var look = last;
         var metrics = new TreeMap<String, Double>();
-        metrics.put("gc/path_removals_succeeded", (double) look.removed);
-        metrics.put("gc/path_removals_failed", (double) look.failed);
+        metrics.put("gc/path_removals_succeeded", removed.doubleValue());
+        metrics.put("gc/path_removals_failed", failed.doubleValue());
         metrics.put("gc/path_removals_pending", (double) look.waiting);
         metrics.put("slave/executor_directory_max_allowed_age_secs", look.allowed.toMillis() / 1000.0);
         return metrics;
     }
 
-    private static void remove(Path run, Look look) {
+    private void remove(Path run) {
         try {
             FolderRemoval.remove(run);
             Files.deleteIfExists(mark(run));
             Files.deleteIfExists(GroupSandbox.marker(run));
-            look.removed++;
+            removed.incrementAndGet();
             removeEmptyParents(run);
         } catch (IOException e) {
             LOG.warn("Cannot remove old sandbox '{}': {}", run, e.toString());
-            look.failed++;
+            failed.incrementAndGet();
         }
     }
 
-    private static void removeEmptyParents(Path run) throws IOException {
-        var runs = run.resolveSibling("");
+    /** Keeps a framework's directories while a starting task may be creating its sandbox in them. */
+    private void removeEmptyParents(Path run) throws IOException {
+        // The depth of slaves/AGENT/frameworks/FRAMEWORK.
+        int frameworkDepth = workDirectory.resolve("slaves").getNameCount() + 3;
+        var parent = run.resolveSibling("");
         try {
-            Files.deleteIfExists(runs);
-            Files.deleteIfExists(runs.resolveSibling(""));
+            while (parent.getNameCount() >= frameworkDepth
+                    && (parent.getNameCount() > frameworkDepth + 1 || isUnused(parent))) {
+                Files.deleteIfExists(parent);
+                parent = parent.resolveSibling("");
+            }
         } catch (DirectoryNotEmptyException others) {
-            LOG.debug("Keeping '{}': it contains other runs.", runs, others);
+            LOG.debug("Keeping '{}': it contains other sandboxes.", parent, others);
         }
+    }
+
+    private boolean isUnused(Path directory) {
+        var prefix = directory + "/";
+        return image.get().runningContainers().stream().noneMatch(container -> container.sandbox().startsWith(prefix));
     }
 
     private boolean isOver(Path run) {
@@ -220,7 +243,7 @@ final class OldSandboxes implements AutoCloseable {
             return true;
         } catch (IOException e) {
             LOG.warn("Cannot determine the age of sandbox '{}': {}", run, e.toString());
-            look.failed++;
+            failed.incrementAndGet();
             return false;
         }
     }

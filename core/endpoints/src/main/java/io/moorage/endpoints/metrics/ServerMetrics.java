@@ -1,5 +1,6 @@
 package io.moorage.endpoints.metrics;
 
+import io.moorage.endpoints.Inodes;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
@@ -34,5 +35,8 @@ public final class ServerMetrics {
         scrape.gauge("moorage_disk_size_bytes", "Size of the data directory's file system.", disk.getTotalSpace());
         scrape.gauge(
                 "moorage_disk_free_bytes", "Usable space on the data directory's file system.", disk.getUsableSpace());
+        var inodes = Inodes.read(directory);
+        scrape.gauge("moorage_disk_inodes", "Inodes of the data directory's file system; 0 if unlimited.", inodes.total());
+        scrape.gauge("moorage_disk_free_inodes", "Free inodes of the data directory's file system.", inodes.free());
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The disk space that a running task's sandbox occupies, without its volumes. */
@@ -17,13 +18,19 @@ public record SandboxUsage(ContainerConfig container, long usedBytes) {
 
     /** Runs {@code du}, as Mesos does: the JDK reports file sizes, which include holes, but not allocated blocks. */
     public static List<SandboxUsage> measure(List<ContainerConfig> containers) throws IOException {
-        var usages = new ArrayList<SandboxUsage>();
+        return du("-k", containers, (container, kib) -> new SandboxUsage(container, kib << 10));
+    }
+
+    /** Returns the total of each sandbox, in the unit that an option of {@code du} selects. */
+    static <T> List<T> du(String unit, List<ContainerConfig> containers, BiFunction<ContainerConfig, Long, T> result)
+            throws IOException {
+        var usages = new ArrayList<T>();
         for (int from = 0; from < containers.size(); from += SANDBOXES_PER_COMMAND) {
             var bySandbox = containers.stream()
                     .skip(from)
                     .limit(SANDBOXES_PER_COMMAND)
                     .collect(Collectors.toMap(ContainerConfig::sandbox, container -> container));
-            var command = new ArrayList<>(List.of("du", "-skx"));
+            var command = new ArrayList<>(List.of("du", "-sx", unit));
             command.addAll(bySandbox.keySet());
             // Files vanish while du runs, so its errors and exit code are ignored.
             var du = new ProcessBuilder(command)
@@ -34,7 +41,7 @@ public record SandboxUsage(ContainerConfig container, long usedBytes) {
                     int tab = line.indexOf('\t');
                     var container = bySandbox.get(line.substring(tab + 1));
                     if (container != null) {
-                        usages.add(new SandboxUsage(container, Long.parseLong(line, 0, tab, 10) << 10));
+                        usages.add(result.apply(container, Long.parseLong(line, 0, tab, 10)));
                     }
                 }
             }

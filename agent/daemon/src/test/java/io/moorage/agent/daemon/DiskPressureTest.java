@@ -1,0 +1,52 @@
+package io.moorage.agent.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.agent.daemon.disk.DiskSpace;
+import io.moorage.api.RuntimeStatus;
+import io.moorage.endpoints.Inodes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskPressureTest {
+    private static final long BYTES = 2L << 30;
+
+    @Test
+    void shouldCountInodesAndStartingTasks() {
+        assertThat(withFreeInodes(150).hasRoomFor(5)).isTrue();
+        assertThat(withFreeInodes(150).hasRoomFor(6)).isFalse();
+        assertThat(withFreeInodes(250).usage()).isEqualTo(0.75);
+        assertThat(new DiskSpace(BYTES, BYTES, Inodes.UNLIMITED).hasRoomFor(1000))
+                .isTrue();
+    }
+
+    @Test
+    void shouldReadTheSameInodesAsStat(@TempDir Path directory) {
+        assertThat(DiskSpace.read(directory).inodes().total())
+                .isEqualTo(Inodes.read(directory).total());
+    }
+
+    @Test
+    void shouldWarnThenWithdrawRuntimesThenRecover() {
+        var reports = new ArrayList<RuntimeStatus>();
+        var warning = new DiskWarning(reports::addAll);
+        var healthy = new RuntimeStatus(RuntimeStatus.PROCESS, true, "");
+        warning.runtimesChanged(List.of(healthy));
+
+        for (int free : List.of(500, 99, 98, 3)) {
+            warning.diskChanged(withFreeInodes(free));
+        }
+        warning.clear();
+
+        assertThat(reports).extracting(RuntimeStatus::available).containsExactly(true, true, false, true);
+        assertThat(reports.get(1).warning()).contains("few free inodes");
+        assertThat(reports.getLast()).isEqualTo(healthy);
+    }
+
+    private static DiskSpace withFreeInodes(long free) {
+        return new DiskSpace(BYTES, BYTES, new Inodes(1000, free));
+    }
+}
