@@ -61,6 +61,10 @@ final class ProcessExec implements ExecProcess {
             throws IOException {
         var environment = new TreeMap<>(container.environment());
         environment.putAll(task.environment());
+        // A command prefix that stays as the parent of the command has the agent's path instead of the task's.
+        if (StartupVariables.AGENT_PATH.equals(environment.get("PATH"))) {
+            environment.put("PATH", container.environment().getOrDefault("PATH", StartupVariables.AGENT_PATH));
+        }
         environment.keySet().removeAll(Set.of("PWD", "OLDPWD", "SHLVL", "_", ShellEntry.VARIABLE));
 
         environment.putAll(request.environment());

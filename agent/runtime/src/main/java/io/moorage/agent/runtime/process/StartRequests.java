@@ -61,8 +61,13 @@ final class StartRequests {
         inner = inner.plus(Isolation.execPrefix(mountNamespace.prefix(mounts), limits));
         boolean wrapped = !inner.execPrefix().isEmpty();
         // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
-        var visible = user.isPresent() || wrapped ? container.withEnvironment(new TreeMap<>()) : container;
-        return request(container, inner.plus(accepted(builtIn.prepare(visible, inner.limits()))), user, wrapped);
+        boolean handedOver = user.isPresent() || wrapped;
+        var delayed = handedOver && inner.commandPrefix().isEmpty()
+                ? StartupVariables.NONE
+                : StartupVariables.of(container, inner);
+        var rest = delayed.removeFrom(container);
+        var outer = accepted(builtIn.prepare(handedOver ? rest.withEnvironment(new TreeMap<>()) : rest, inner.limits()));
+        return request(rest, delayed.restoreAfter(inner.plus(outer)), user, wrapped);
     }
 
     private static Isolation accepted(Preparation preparation) throws RejectedException {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -56,6 +57,20 @@ class CgroupContainerizerTest extends ProcessContainerizerTest {
     @Override
     protected int straysOfUnknown() {
         return 0;
+    }
+
+    @Test
+    void shouldJoinCgroupsBeforeTheTasksLoaderVariablesApply() throws IOException {
+        // given a variable that makes the loader print a line for each program
+        var environment = new TreeMap<>(Map.of("LD_PRELOAD", "/no/such/library.so"));
+        var task = config(new CommandInfo(false, "/bin/true", List.of(), new TreeMap<>()), environment, Resources.of(0.1, 32, 0));
+
+        // when
+        containerizer.launch(task);
+        events.exited(task.containerId());
+
+        // then only the task's program saw it
+        assertThat(Files.readAllLines(Path.of(task.sandbox(), "stderr"))).singleElement().asString().contains("LD_PRELOAD");
     }
 
     @Test

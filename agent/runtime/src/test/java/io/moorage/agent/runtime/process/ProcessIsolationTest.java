@@ -79,6 +79,17 @@ class ProcessIsolationTest {
     }
 
     @Test
+    void shouldKeepLoaderVariablesAndPathFromEveryWrapper() throws Exception {
+        var report = "echo $LD_LIBRARY_PATH $BASH_ENV ${PATH%%:*}";
+        var wrapper = wrapper("echo wrapper; (%s) | grep own".formatted(report));
+        agent.put("test", launch -> launch.unchanged().withExecPrefix(wrapper).withCommandPrefix(wrapper));
+        var own = Map.of("LD_LIBRARY_PATH", "/own/lib", "BASH_ENV", "/own/rc", "PATH", "/own/bin:/usr/bin:/bin");
+
+        assertThat(agent.output(shell("").command(CommandInfo.shell(report, own))))
+                .containsExactly("wrapper", "wrapper", "/own/lib /own/rc /own/bin");
+    }
+
+    @Test
     void shouldStartInNamedNetworkOnlyIfIsolatorClaimsIt() throws Exception {
         var task = shell("echo $MESOS_CONTAINER_IP")
                 .container(Optional.of(ContainerInfo.process(List.of(), List.of(NamedNetwork.of("blue")), List.of())));
