@@ -20,11 +20,21 @@ if [ ! -x "$java_home/bin/jlink" ]; then
   exit 1
 fi
 
+# JDK 21 keeps elliptic curves, which TLS and the cluster's keys need, and most random generators outside java.base.
+for module in $("$java_home/bin/java" --list-modules); do
+  case ${module%@*} in jdk.crypto.ec | jdk.random) MODULES+=,${module%@*} ;; esac
+done
+
 made_of="$(cksum <"$java_home/release") $(cksum <"${BASH_SOURCE[0]}")"
 if [ "$(cat "$runtime.made-of" 2>/dev/null || true)" = "$made_of" ]; then exit 0; fi
 rm -rf "$runtime"
 # Its archive of loaded classes makes each start faster; the second one is for heaps of 32 GB and more, which nothing here has.
 "$java_home/bin/jlink" --add-modules "$MODULES" --strip-debug --no-header-files --no-man-pages --compress zip-6 --generate-cds-archive \
   --output "$runtime"
-rm -f "$runtime"/lib/server/*_nocoops*.jsa
+# Without a key of this kind no secured master starts.
+"$runtime/bin/keytool" -genkeypair -keyalg EC -groupname secp256r1 -dname CN=trial -keystore "$runtime/trial" -storepass trial-only >/dev/null 2>&1 || {
+  echo "link-runtime: the runtime linked from '$java_home' cannot create elliptic-curve keys. Use another JDK." >&2
+  exit 1
+}
+rm -f "$runtime/trial" "$runtime"/lib/server/*_nocoops*.jsa
 printf '%s\n' "$made_of" >"$runtime.made-of"

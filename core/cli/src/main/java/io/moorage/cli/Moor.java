@@ -5,6 +5,8 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.help.CommandOverview;
 import io.moorage.cli.host.ConfigFile;
 import io.moorage.cli.mesos.MesosArguments;
+import io.moorage.hosting.HostTimeZones;
+import io.moorage.trust.HostCertificates;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +41,11 @@ public final class Moor {
     private Moor() {}
 
     public static void main(String[] args) {
+        // These run plugins. Client commands skip the cost.
+        if (args.length > 0 && (HOST_VERBS.contains(args[0]) || args[0].equals("plugin"))) {
+            HostCertificates.install();
+            HostTimeZones.install();
+        }
         int code = run(Surroundings.ofThisProcess(), args);
         System.exit(code);
     }

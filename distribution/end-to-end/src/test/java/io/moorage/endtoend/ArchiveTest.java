@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +84,35 @@ class ArchiveTest {
         // then
         assertThat(down.output()).contains("Killed 2 tasks.");
         assertThat(moorage.content()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldCreateEllipticCurveKeysWithItsOwnRuntime() throws Exception {
+        var init = moorage.moor("cluster", "init", "--cluster-secret", scratch + "/cluster.secret");
+        var authority = moorage.moor("cluster", "authority", "--cluster-secret", scratch + "/cluster.secret");
+
+        assertThat(init.exitCode()).as(init.errors()).isZero();
+        assertThat(authority.output()).as(authority.errors()).contains("BEGIN CERTIFICATE");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("packaging")
+    void shouldScheduleByTheTimeZonesOfTheHost(@TempDir Path zones) throws Exception {
+        // given a host on which Berlin has Kolkata's offset
+        Files.copy(
+                Path.of("/usr/share/zoneinfo/Asia/Kolkata"),
+                Files.createDirectory(zones.resolve("Europe")).resolve("Berlin"));
+        var job = Files.writeString(zones.resolve("job.json"), """
+                {"name": "noon", "command": "true", "schedule": "0 12 * * *", "scheduleTimeZone": "Europe/Berlin"}
+                """);
+
+        // when
+        moorage.moor(Map.of("MOOR_NO_CACHE", "1", "TZDIR", zones.toString()), "up", "--detach", "--http", "127.0.0.1:0");
+        moorage.moor("run", job.toString());
+
+        // then
+        assertThat(moorage.moor("describe", "noon", "--output", "json").output()).contains("T06:30:00");
     }
 
     @Test

@@ -98,7 +98,7 @@ final class UnpackedArchive implements AutoCloseable {
         return moor(Map.of(), arguments);
     }
 
-    private Run moor(Map<String, String> more, String... arguments) throws IOException, InterruptedException {
+    Run moor(Map<String, String> more, String... arguments) throws IOException, InterruptedException {
         var environment = new TreeMap<>(more);
         environment.put("PATH", programs.toString());
         environment.put("HOME", home.toString());

@@ -2,6 +2,7 @@ package io.moorage.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
+import io.moorage.trust.HostCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -50,6 +51,9 @@ public final class MasterClient {
         this.authorities = authorities;
         // A request that changes something is never sent twice behind our back.
         System.setProperty("sun.net.http.retryPost", "false");
+        if (address.secure()) {
+            HostCertificates.install();
+        }
     }
 
     /** One that says in another way who it is. */

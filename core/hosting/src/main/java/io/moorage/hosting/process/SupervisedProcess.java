@@ -1,7 +1,9 @@
 package io.moorage.hosting.process;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.hosting.HostTimeZones;
 import io.moorage.hosting.PluginFailure;
+import io.moorage.trust.HostCertificates;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -51,6 +53,8 @@ public final class SupervisedProcess {
                 authority,
                 new ObjectMapper().readerForMapOf(String.class).readValue(values));
         new Thread(() -> endWith(in), "parent-watch").start();
+        HostCertificates.install();
+        HostTimeZones.install();
         System.exit(run(settings));
     }
 

@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneRulesProvider;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads schedules of either kind. */
 public final class ScheduleReader {
+    /** The prefix under which the plugin host provides time zones with the rules of the host's tzdata. */
+    private static final String HOST_ZONES = "Host/";
+
     public static final int LENGTH_MAX = 256;
 
     private static final Pattern ZONE_PREFIX = Pattern.compile("(?:CRON_)?TZ=(\\S+)\\s+(.*)");
@@ -62,9 +66,17 @@ public final class ScheduleReader {
     /** Three-letter names mean what they meant to Java, and so to Chronos: {@code PST} is Los Angeles, {@code BST} is Dhaka. */
     private static Optional<ZoneId> zone(String name) {
         try {
-            return Optional.of(ZoneId.of(name, ZoneId.SHORT_IDS));
+            return name.startsWith(HOST_ZONES)
+                    ? Optional.empty()
+                    : Optional.of(withHostRules(ZoneId.of(name, ZoneId.SHORT_IDS)));
         } catch (DateTimeException unknown) {
             return Optional.empty();
         }
+    }
+
+    /** Only the rules come from the host: every master must accept the same names. */
+    private static ZoneId withHostRules(ZoneId zone) {
+        var id = HOST_ZONES + zone.getId();
+        return ZoneRulesProvider.getAvailableZoneIds().contains(id) ? ZoneId.of(id) : zone;
     }
 }
