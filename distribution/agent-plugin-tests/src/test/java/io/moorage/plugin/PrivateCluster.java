@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** {@code moor up} in its own network and mount namespaces, so that nothing changes on the host. */
 final class PrivateCluster {
+    static final String AGENT_IP = "192.0.2.1";
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path BUILD =
             Path.of("../launcher/target").toAbsolutePath().normalize();
@@ -40,7 +42,7 @@ final class PrivateCluster {
                         "--mount",
                         "sh",
                         "-ec",
-                        "mkdir -p /run/netns; mount -t tmpfs none /run/netns; ip link set lo up; echo ready; exec cat")
+                        "mkdir -p /run/netns; mount -t tmpfs none /run/netns; ip link set lo up; ip address add %s dev lo; echo ready; exec cat".formatted(AGENT_IP))
                 .redirectErrorStream(true)
                 .start();
         assertThat(namespaces.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
@@ -51,7 +53,7 @@ final class PrivateCluster {
         if (server != null) {
             server.destroyForcibly().waitFor();
         }
-        server = inside(moor("up --resources cpus:8;mem:4096;ports:[31000-31099]"))
+        server = inside(moor("up --resources cpus:8;mem:4096;ports:[31000-31099] --ip " + AGENT_IP))
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(home.resolve("up.log").toFile()))
                 .start();

@@ -118,6 +118,58 @@ class ShippedPluginsTest {
     }
 
     @Test
+    void shouldKeepLaterMountsOfTheHostOutOfTheSandbox() throws Exception {
+        // The mount is shared, as under systemd, and in a directory that the sandbox does not replace.
+        cluster.run(List.of("sh", "-ec", "mount -t tmpfs none /mnt; mount --make-shared /mnt; mkdir /mnt/later"));
+        cluster.install("sandbox");
+        cluster.task("early", "", "true");
+
+        cluster.run(List.of("mount", "-t", "tmpfs", "none", "/mnt/later"));
+
+        assertThat(cluster.exec("early", "touch /mnt/later/file 2>/dev/null || echo read-only"))
+                .containsExactly("read-only");
+        cluster.run(List.of("umount", "--recursive", "/mnt"));
+    }
+
+    @Test
+    void shouldForwardTrafficDespiteDropPolicyAndPublishOnlyOnTheAgentsAddress() throws Exception {
+        // given another host, which has no route to the tasks' network
+        installCni();
+        cluster.run(List.of("sh", "-ec", """
+                iptables -P FORWARD DROP
+                ip netns add other
+                ip link add out type veth peer name in netns other
+                ip address add 198.51.100.1/24 dev out; ip link set out up
+                ip -n other address add 198.51.100.2/24 dev in; ip -n other link set in up
+                ip -n other route add $1 via 198.51.100.1
+                echo outside >$0/index.html
+                ip netns exec other busybox httpd -f -h $0 >/dev/null 2>&1 & echo $! >$0/pid
+                """, files.toString(), PrivateCluster.AGENT_IP));
+        var served = BLUE + ", 'container': {'type': 'MESOS', 'portMappings': [{'containerPort': 80, 'hostPort': 31007}]}";
+        var request = "ip netns exec other curl -s --noproxy '*' -m 20 $0:31007 || echo failed";
+
+        try {
+            // when
+            var report = cluster.task("gateway", served, """
+                    echo inside >index.html; busybox httpd
+                    curl -sS -m 20 198.51.100.2; getent hosts $(uname -n) | cut -d' ' -f1; uname -n; cat /etc/hostname
+                    """);
+
+            // then
+            assertThat(report).startsWith("outside", "10.77.0.2").hasSize(4);
+            assertThat(report.get(2)).isEqualTo(report.get(3)).isNotEqualTo(cluster.run(List.of("uname", "-n")));
+            assertThat(cluster.exec("gateway", "uname -n")).containsExactly(report.get(2));
+            assertThat(cluster.run(List.of("sh", "-c", request, PrivateCluster.AGENT_IP))).isEqualTo("inside");
+            assertThat(cluster.run(List.of("sh", "-c", request, "198.51.100.1"))).isEqualTo("failed");
+        } finally {
+            var undo = "kill $(cat $0/pid); ip link delete out; ip netns delete other; iptables -P FORWARD ACCEPT";
+            cluster.run(List.of("sh", "-ec", undo, files.toString()));
+        }
+        cluster.delete("gateway");
+        awaitNoNetworkState();
+    }
+
+    @Test
     void shouldConnectTasksAndReleaseTheirAddressesAfterAgentCrash() throws Exception {
         installCni();
         var served = BLUE + """
@@ -132,7 +184,7 @@ class ShippedPluginsTest {
                 .containsExactly("10.77.0.2", "nameserver 10.77.0.1");
         var app = cluster.awaitHealthy("web");
         assertThat(app.at("/app/tasks/0/ipAddresses/0/ipAddress").asText()).isEqualTo("10.77.0.2");
-        assertThat(cluster.curl("10.77.0.1:31007")).isEqualTo("hello");
+        assertThat(cluster.curl(PrivateCluster.AGENT_IP + ":31007")).isEqualTo("hello");
 
         cluster.restart();
         var checked = BLUE + """
@@ -223,7 +275,7 @@ class ShippedPluginsTest {
     private void installCni() throws Exception {
         Files.writeString(files.resolve("blue.conflist"), """
                 {"cniVersion": "1.0.0", "name": "blue", "plugins": [
-                  {"type": "bridge", "isGateway": true, "dns": {"nameservers": ["10.77.0.1"]},
+                  {"type": "bridge", "isDefaultGateway": true, "ipMasq": true, "dns": {"nameservers": ["10.77.0.1"]},
                    "ipam": {"type": "host-local", "subnet": "10.77.0.0/24", "dataDir": "%s"}},
                   {"type": "portmap", "capabilities": {"portMappings": true}}]}
                 """.formatted(files));
@@ -231,7 +283,7 @@ class ShippedPluginsTest {
     }
 
     private void awaitNoNetworkState() throws Exception {
-        var list = "ls /run/netns; ip -o link show type veth; iptables -t nat -S | grep 31007; find $0 -name '10.77.*'";
+        var list = "ls /run/netns; ip -o link show type veth; iptables -t nat -S | grep 31007; iptables -S | grep moorage; find $0 -name '10.77.*'";
         PrivateCluster.await(() -> cluster.run(List.of("sh", "-c", list, files.toString())), String::isEmpty);
     }
 }

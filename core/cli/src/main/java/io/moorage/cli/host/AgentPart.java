@@ -77,7 +77,7 @@ final class AgentPart {
                 flags.executors());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         var fetcher = new Fetcher(flags.stalls().fetch());
-        var extensions = new AgentExtensions(data);
+        var extensions = new AgentExtensions(data, settings.ip());
         var plugins = new PluginIsolation(extensions, users);
         var secrets = new TaskSecrets(data, users);
         var host = new HostRuntimes(

@@ -34,6 +34,8 @@ class NetworkConfigsTest {
         assertThat(plugins.getFirst().has("runtimeConfig")).isFalse();
         assertThat(plugins.getLast().path("runtimeConfig").findValuesAsText("protocol"))
                 .containsExactly("udp", "tcp");
+        assertThat(plugins.getLast().path("runtimeConfig").findValuesAsText("hostIP"))
+                .containsExactly("192.0.2.7", "192.0.2.7");
     }
 
     @Test
@@ -69,6 +71,6 @@ class NetworkConfigsTest {
 
     private NetworkConfigs configs(String text) throws IOException {
         Files.writeString(directory.resolve("a.conflist"), text);
-        return new NetworkConfigs(directory);
+        return new NetworkConfigs(directory, "192.0.2.7");
     }
 }

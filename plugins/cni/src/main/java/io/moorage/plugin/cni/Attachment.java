@@ -15,13 +15,14 @@ import java.util.stream.Stream;
  * @param result the output of the last successful ADD; an empty object before that
  */
 record Attachment(String network, String device, List<ObjectNode> plugins, JsonNode result) {
-    /** Returns the first IP address. Results before CNI 0.3 have one field for each IP version. */
-    Optional<String> address() {
-        return Stream.of("/ips/0/address", "/ip4/ip", "/ip6/ip")
-                .map(result::at)
+    /** Returns the IP addresses. Results before CNI 0.3 have one field for each IP version. */
+    List<String> addresses() {
+        return Stream.concat(
+                        result.path("ips").valueStream().map(ip -> ip.path("address")),
+                        Stream.of(result.at("/ip4/ip"), result.at("/ip6/ip")))
                 .filter(JsonNode::isTextual)
                 .map(cidr -> cidr.asText().replaceFirst("/.*", ""))
-                .findFirst();
+                .toList();
     }
 
     /** Returns the contents of resolv.conf, if the network has name servers. */

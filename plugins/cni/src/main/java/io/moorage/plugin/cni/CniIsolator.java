@@ -13,8 +13,11 @@ import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,14 +33,22 @@ public final class CniIsolator implements Isolator, Configurable {
             .withDefault("/etc/cni/net.d");
     private static final Setting<List<String>> PLUGINS = Setting.list("plugin-dirs", "the directories of CNI plugins")
             .withDefault("/opt/cni/bin,/usr/lib/cni,/usr/libexec/cni");
+    private static final Setting<Boolean> FORWARD_RULES = Setting.flag(
+                    "forward-rules", "whether to add iptables rules that let tasks' traffic be forwarded")
+            .withDefault("true");
+
+    /** The second way is for hosts without hostname(1). */
+    private static final String SET_HOSTNAME =
+            "{ hostname \"$0\" 2>/dev/null || echo \"$0\" >/proc/sys/kernel/hostname; } && exec \"$@\"";
 
     /** The upstream servers of systemd-resolved, whose loopback address a task cannot reach. */
     private static final Path UPSTREAM_RESOLVER = Path.of("/run/systemd/resolve/resolv.conf");
 
     private final Map<ContainerId, String> namespaceIds = new ConcurrentHashMap<>();
     private final List<Object> locks = Stream.generate(Object::new).limit(256).toList();
-    private Settings values = Settings.of(List.of(CONFIGS, PLUGINS), Map.of());
+    private Settings values = Settings.of(List.of(CONFIGS, PLUGINS, FORWARD_RULES), Map.of());
     private Path stateDirectory = Path.of("");
+    private String agentIp = "";
 
     @Override
     public String name() {
@@ -46,7 +57,7 @@ public final class CniIsolator implements Isolator, Configurable {
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(CONFIGS, PLUGINS);
+        return List.of(CONFIGS, PLUGINS, FORWARD_RULES);
     }
 
     @Override
@@ -57,6 +68,7 @@ public final class CniIsolator implements Isolator, Configurable {
     @Override
     public void open(ExtensionContext context) {
         stateDirectory = Path.of(context.stateDirectory());
+        agentIp = context.agentIp();
     }
 
     @Override
@@ -93,14 +105,20 @@ public final class CniIsolator implements Isolator, Configurable {
     }
 
     private Isolation join(Launch launch, NetworkNamespace namespace) throws IOException {
-        var isolation = launch.unchanged().withExecPrefix(List.of("nsenter", "--net=" + namespace.path(), "--"));
-        for (var attachment : namespace.join(launch.config(), configs())) {
-            var address = attachment
-                    .address()
+        var prefix = new ArrayList<>(List.of("nsenter", "--net=" + namespace.path(), "--"));
+        prefix.addAll(List.of("unshare", "--uts", "--", "/bin/sh", "-c", SET_HOSTNAME, namespace.id()));
+        var isolation = launch.unchanged().withExecPrefix(prefix);
+        var attachments = namespace.join(launch.config(), configs(), values.get(FORWARD_RULES));
+        for (var attachment : attachments) {
+            var address = attachment.addresses().stream()
+                    .findFirst()
                     .orElseThrow(() ->
                             new IOException("Network '%s' assigned no IP address. Add 'ipam' to its configuration."
                                     .formatted(attachment.network())));
             isolation = isolation.withAddress(attachment.network(), address);
+        }
+        for (var mount : namespace.nameFiles(attachments)) {
+            isolation = isolation.withMount(mount);
         }
         var resolver = Files.exists(namespace.resolverFile()) ? namespace.resolverFile() : UPSTREAM_RESOLVER;
         return Files.exists(resolver)
@@ -142,7 +160,17 @@ public final class CniIsolator implements Isolator, Configurable {
     }
 
     private NetworkConfigs configs() {
-        return new NetworkConfigs(values.get(CONFIGS));
+        return new NetworkConfigs(values.get(CONFIGS), publishingIp());
+    }
+
+    /** Behind NAT the agent's address is not this host's, and no packet arrives for it. */
+    private String publishingIp() {
+        try (var socket = new Socket()) {
+            socket.bind(new InetSocketAddress(agentIp, 0));
+            return agentIp;
+        } catch (IOException notLocal) {
+            return "";
+        }
     }
 
     private NetworkNamespace namespace(String id) {

@@ -15,8 +15,12 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A directory of CNI network configurations, read again for every launch. */
-record NetworkConfigs(Path directory) {
+/**
+ * A directory of CNI network configurations, read again for every launch.
+ *
+ * @param hostIp the only address of the host at which ports are published; empty for all
+ */
+record NetworkConfigs(Path directory, String hostIp) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
@@ -89,6 +93,7 @@ record NetworkConfigs(Path directory) {
             for (var port : ports) {
                 for (var protocol : port.protocol().toLowerCase(Locale.ROOT).split(",", -1)) {
                     mappings.addObject()
+                            .put("hostIP", hostIp)
                             .put("hostPort", port.hostPort())
                             .put("containerPort", port.containerPort())
                             .put("protocol", protocol);

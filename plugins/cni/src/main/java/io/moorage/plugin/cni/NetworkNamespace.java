@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Mount;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +19,7 @@ record NetworkNamespace(String id, Path stateDirectory, Programs programs) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int VERSION = 1;
     private static final String SUFFIX = ".json";
+    private static final List<String> NAME_FILES = List.of("hosts", "hostname");
 
     /** The contents of the state file. */
     record State(int version, boolean ready, List<Attachment> attachments) {}
@@ -39,7 +42,7 @@ record NetworkNamespace(String id, Path stateDirectory, Programs programs) {
     }
 
     /** Returns the interfaces, after creating the namespace unless another member of the group has. */
-    List<Attachment> join(ContainerConfig config, NetworkConfigs configs) throws IOException {
+    List<Attachment> join(ContainerConfig config, NetworkConfigs configs, boolean forwardRules) throws IOException {
         var state = read();
         if (state.ready() && Files.exists(path())) {
             return state.attachments();
@@ -55,15 +58,45 @@ record NetworkNamespace(String id, Path stateDirectory, Programs programs) {
             write(false, attachments);
             attachments.set(attachments.size() - 1, add(attachment));
         }
+        if (forwardRules) {
+            write(false, attachments);
+            attachments.forEach(attachment -> new ForwardRules(name(), attachment).add());
+        }
         var resolver = attachments.stream()
                 .flatMap(attachment -> attachment.resolverConfig().stream())
                 .findFirst();
         if (resolver.isPresent()) {
-            Files.writeString(resolverFile(), resolver.get());
-            Files.setAttribute(resolverFile(), "unix:mode", 0644);
+            writeReadable(resolverFile(), resolver.get());
         }
         write(true, attachments);
         return attachments;
+    }
+
+    /** Returns the mounts that give the namespace its ID as host name. The host's own entries stay in /etc/hosts. */
+    List<Mount> nameFiles(List<Attachment> attachments) throws IOException {
+        var hosts = new StringBuilder();
+        attachments.getFirst().addresses().forEach(address -> hosts.append(address + " " + id + "\n"));
+        var mounts = new ArrayList<Mount>();
+        for (var name : NAME_FILES) {
+            var original = Path.of("/etc", name);
+            var own = stateDirectory.resolve(id + "." + name);
+            if (Files.exists(original)) {
+                if (!Files.exists(own)) {
+                    writeReadable(
+                            own,
+                            name.equals("hosts")
+                                    ? hosts + Files.readString(original, StandardCharsets.ISO_8859_1)
+                                    : id + "\n");
+                }
+                mounts.add(new Mount(own.toString(), original.toString(), true));
+            }
+        }
+        return mounts;
+    }
+
+    private static void writeReadable(Path file, String text) throws IOException {
+        Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+        Files.setAttribute(file, "unix:mode", 0644);
     }
 
     /** Host ports are mapped into the first network. */
@@ -96,6 +129,7 @@ record NetworkNamespace(String id, Path stateDirectory, Programs programs) {
         var state = read();
         var failures = new ArrayList<String>();
         for (var attachment : state.attachments().reversed()) {
+            new ForwardRules(name(), attachment).delete();
             for (var plugin : attachment.plugins().reversed()) {
                 try {
                     call("DEL", plugin, attachment);
@@ -108,6 +142,9 @@ record NetworkNamespace(String id, Path stateDirectory, Programs programs) {
             Programs.ip("netns", "delete", name());
         }
         Files.deleteIfExists(resolverFile());
+        for (var name : NAME_FILES) {
+            Files.deleteIfExists(stateDirectory.resolve(id + "." + name));
+        }
         // A configuration that ADD rejected may never be accepted by DEL.
         if (failures.isEmpty() || !state.ready()) {
             Files.deleteIfExists(stateFile());

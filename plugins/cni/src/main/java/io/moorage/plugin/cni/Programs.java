@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs CNI plugins and ip(8).
+ * Runs CNI plugins, ip(8) and iptables(8).
  *
  * @param directories where CNI plugins are installed
  */
@@ -40,10 +40,11 @@ record Programs(List<String> directories) {
     }
 
     static void ip(String... arguments) throws IOException {
-        run(
-                new ProcessBuilder(
-                        Stream.concat(Stream.of("ip"), Stream.of(arguments)).toList()),
-                "");
+        run(Stream.concat(Stream.of("ip"), Stream.of(arguments)).toList());
+    }
+
+    static void run(List<String> command) throws IOException {
+        run(new ProcessBuilder(command), "");
     }
 
     /** Uses files, because a thread that is blocked on a pipe ignores timeouts and interrupts. */

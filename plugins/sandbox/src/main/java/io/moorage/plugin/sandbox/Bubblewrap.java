@@ -13,14 +13,29 @@ import java.util.List;
  *
  * @param hidden the host paths that appear empty
  * @param writable the host paths and devices that every task may write
+ * @param launcher the command that starts bwrap; empty to start it directly
  */
-record Bubblewrap(List<Path> hidden, List<Path> writable) {
+record Bubblewrap(List<Path> hidden, List<Path> writable, List<String> launcher) {
     /** To enter the user's sandbox directory and become that user, which clears them. */
     private static final List<String> USER_SWITCH = List.of("CAP_SETUID", "CAP_SETGID", "CAP_DAC_READ_SEARCH");
 
+    /**
+     * Returns the launchers to try, in order. bwrap keeps receiving the host's mounts and does not make them read-only,
+     * so it starts in a namespace that receives none. An agent that is not root needs a user namespace for that, which
+     * some hosts allow to bwrap alone.
+     */
+    static List<List<String>> launchers(boolean root) {
+        return root
+                ? List.of(List.of("unshare", "--mount", "--propagation", "private", "--"))
+                : List.of(
+                        List.of("unshare", "--map-current-user", "--mount", "--propagation", "private", "--"),
+                        List.of());
+    }
+
     /** Returns the arguments that are the same for all tasks. */
     List<String> common() throws IOException {
-        var command = new ArrayList<>(List.of("bwrap", "--unshare-pid", "--unshare-ipc", "--cap-drop", "ALL"));
+        var command = new ArrayList<>(launcher);
+        command.addAll(List.of("bwrap", "--unshare-pid", "--unshare-ipc", "--cap-drop", "ALL"));
         command.addAll(List.of("--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc"));
         // Root needs no capability to write most kernel settings.
         command.addAll(bind("--ro-bind", Path.of("/proc/sys")));

@@ -19,6 +19,7 @@ import org.pf4j.Extension;
 /** Gives every task private pid, IPC and mount namespaces, a read-only root file system and no capabilities. */
 @Extension
 public final class SandboxIsolator implements Isolator, Configurable {
+    private static final System.Logger LOG = System.getLogger(SandboxIsolator.class.getName());
     private static final Setting<List<String>> WRITABLE = Setting.list(
                     "writable", "host paths and devices that process tasks may write")
             .withDefault("");
@@ -28,7 +29,7 @@ public final class SandboxIsolator implements Isolator, Configurable {
     private static final Setting<Boolean> DOCKER =
             Setting.flag("docker", "whether to restrict Docker tasks too").withDefault("true");
 
-    private Bubblewrap bubblewrap = new Bubblewrap(List.of(), List.of());
+    private Bubblewrap bubblewrap = new Bubblewrap(List.of(), List.of(), List.of());
     private boolean restrictsDocker = true;
 
     @Override
@@ -43,7 +44,7 @@ public final class SandboxIsolator implements Isolator, Configurable {
 
     @Override
     public void configure(Settings settings) {
-        bubblewrap = new Bubblewrap(paths(settings, HIDDEN), paths(settings, WRITABLE));
+        bubblewrap = new Bubblewrap(paths(settings, HIDDEN), paths(settings, WRITABLE), List.of());
         restrictsDocker = settings.get(DOCKER);
     }
 
@@ -61,15 +62,26 @@ public final class SandboxIsolator implements Isolator, Configurable {
     public void open(ExtensionContext context) {
         var hidden = new ArrayList<>(bubblewrap.hidden());
         hidden.add(Path.of(context.dataDirectory()));
-        bubblewrap = new Bubblewrap(hidden, bubblewrap.writable());
         try {
-            var command = new ArrayList<>(bubblewrap.common());
-            command.add("true");
-            var trial = new ProcessBuilder(command).redirectErrorStream(true).start();
-            var output = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (trial.onExit().join().exitValue() != 0) {
-                throw new IOException(output);
+            var failure = "";
+            for (var launcher : Bubblewrap.launchers("root".equals(System.getProperty("user.name")))) {
+                bubblewrap = new Bubblewrap(hidden, bubblewrap.writable(), launcher);
+                var command = new ArrayList<>(bubblewrap.common());
+                command.add("true");
+                var trial = new ProcessBuilder(command).redirectErrorStream(true).start();
+                var output = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+                if (trial.onExit().join().exitValue() == 0) {
+                    if (launcher.isEmpty()) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "Sandboxed tasks can write to file systems that are mounted after their start (%s). Run the agent as root or allow user namespaces."
+                                        .formatted(failure));
+                    }
+                    return;
+                }
+                failure = output;
             }
+            throw new IOException(failure);
         } catch (NoSuchFileException e) {
             throw new UncheckedIOException(missing(e), e);
         } catch (IOException e) {

@@ -30,9 +30,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentExtensions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentExtensions.class);
+    private static final String LOOPBACK = "127.0.0.1";
     private static final int PROBLEM_LENGTH_MAX = 1000;
 
     private final Path dataDirectory;
+    private final String agentIp;
     private final Duration callTimeout;
     private final Duration pollInterval;
     private final ResourceInventory inventory = new ResourceInventory();
@@ -46,10 +48,20 @@ public final class AgentExtensions implements AutoCloseable {
 
     /** Creates an empty registry that keeps its state below the agent's data directory. */
     public AgentExtensions(Path dataDirectory) {
-        this(dataDirectory, Duration.ofSeconds(30), Duration.ofSeconds(1));
+        this(dataDirectory, LOOPBACK);
+    }
+
+    /** The same for an agent with another address than loopback. */
+    public AgentExtensions(Path dataDirectory, String agentIp) {
+        this(dataDirectory, agentIp, Duration.ofSeconds(30), Duration.ofSeconds(1));
     }
 
     AgentExtensions(Path dataDirectory, Duration callTimeout, Duration pollInterval) {
+        this(dataDirectory, LOOPBACK, callTimeout, pollInterval);
+    }
+
+    private AgentExtensions(Path dataDirectory, String agentIp, Duration callTimeout, Duration pollInterval) {
+        this.agentIp = agentIp;
         this.dataDirectory = dataDirectory.toAbsolutePath();
         this.callTimeout = callTimeout;
         this.pollInterval = pollInterval;
@@ -66,7 +78,7 @@ public final class AgentExtensions implements AutoCloseable {
             var host = HostInspection.read(dataDirectory);
             for (var extension : extensions) {
                 opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
-                opened.getLast().open(new ExtensionContext(state.toString(), dataDirectory.toString()), pollInterval);
+                opened.getLast().open(new ExtensionContext(state.toString(), dataDirectory.toString(), agentIp), pollInterval);
             }
             activate(pluginId, opened);
         } catch (IOException e) {
