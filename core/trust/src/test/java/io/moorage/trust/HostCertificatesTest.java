@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,11 +70,12 @@ class HostCertificatesTest {
 
     private static void connect(SSLContext client, SSLContext server, String name) throws IOException {
         var loopback = InetAddress.getLoopbackAddress();
-        try (var listener = server.getServerSocketFactory().createServerSocket(0, 1, loopback);
-                var socket = (SSLSocket) client.getSocketFactory()
-                        .createSocket(new Socket(loopback, listener.getLocalPort()), name, 443, true);
-                var accepted = listener.accept()) {
-            Thread.ofVirtual().start(((SSLSocket) accepted)::getSession);
+        // Only the plain sockets are closed, because closing a TLS socket can wait for the peer.
+        try (var listener = new ServerSocket(0, 1, loopback);
+                var outgoing = new Socket(loopback, listener.getLocalPort());
+                var incoming = listener.accept()) {
+            Thread.ofVirtual().start(((SSLSocket) server.getSocketFactory().createSocket(incoming, null, true))::getSession);
+            var socket = (SSLSocket) client.getSocketFactory().createSocket(outgoing, name, 443, true);
             var parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);
