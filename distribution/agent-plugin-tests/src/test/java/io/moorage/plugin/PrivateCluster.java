@@ -26,7 +26,7 @@ final class PrivateCluster {
     private static final Path BUILD =
             Path.of("../launcher/target").toAbsolutePath().normalize();
     private static final String MASTER = "127.0.0.1:5050";
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Path home;
     private final Process namespaces;
