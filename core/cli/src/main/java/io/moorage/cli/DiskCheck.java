@@ -54,7 +54,7 @@ record DiskCheck(String place, long totalBytes, long freeBytes, Inodes inodes) {
     }
 
     String sentence() {
-        var free = Words.mebibytes(freeBytes >> 20);
+        var free = Words.mebibytes((double) (freeBytes >> 20));
         if (fewInodes()) {
             return "only %d of %d inodes (and %s) free %s; the registry rejects writes when none is left."
                     .formatted(inodes.free(), inodes.total(), free, place);

@@ -17,7 +17,8 @@ class DiskCheckTest {
     })
     void shouldReportBytesAndInodes(
             String bytes, String inodes, String freeInodes, boolean critical, boolean few, String text) {
-        var check = DiskCheck.ofMetrics("""
+        var check =
+                DiskCheck.ofMetrics("""
                         moorage_disk_size_bytes 4.0E9
                         moorage_disk_free_bytes %s
                         moorage_disk_inodes %s

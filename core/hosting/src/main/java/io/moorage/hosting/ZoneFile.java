@@ -78,7 +78,10 @@ final class ZoneFile {
             int footer = times + header.dataBytes(Long.BYTES);
             extend(offsets, new String(file, footer, file.length - footer, StandardCharsets.US_ASCII));
             return rules(offsets);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException | DateTimeException e) {
+        } catch (IllegalArgumentException
+                | IndexOutOfBoundsException
+                | BufferUnderflowException
+                | DateTimeException e) {
             throw new IOException("not a supported TZif file (%s)".formatted(e.getMessage()), e);
         }
     }
@@ -131,8 +134,8 @@ final class ZoneFile {
         for (var change : offsets.entrySet()) {
             var after = ZoneOffset.ofTotalSeconds(change.getValue());
             if (!after.equals(before)) {
-                transitions.add(
-                        ZoneOffsetTransition.of(LocalDateTime.ofEpochSecond(change.getKey(), 0, before), before, after));
+                transitions.add(ZoneOffsetTransition.of(
+                        LocalDateTime.ofEpochSecond(change.getKey(), 0, before), before, after));
             }
             before = after;
         }

@@ -36,8 +36,7 @@ public final class HostCertificates implements X509TrustManager {
             "/etc/ssl/ca-bundle.pem",
             "/etc/ssl/cert.pem");
 
-    private static final Pattern PEM =
-            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
+    private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
     private static boolean installed;
 
@@ -121,8 +120,8 @@ public final class HostCertificates implements X509TrustManager {
             while (blocks.find()) {
                 try {
                     certificates.add((X509Certificate) CertificateFactory.getInstance("X.509")
-                            .generateCertificate(new ByteArrayInputStream(
-                                    blocks.group().getBytes(StandardCharsets.ISO_8859_1))));
+                            .generateCertificate(
+                                    new ByteArrayInputStream(blocks.group().getBytes(StandardCharsets.ISO_8859_1))));
                 } catch (CertificateException e) {
                     LOG.log(System.Logger.Level.DEBUG, "Skipping a certificate in '%s'.".formatted(bundle), e);
                 }

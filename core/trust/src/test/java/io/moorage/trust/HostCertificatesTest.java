@@ -74,7 +74,8 @@ class HostCertificatesTest {
         try (var listener = new ServerSocket(0, 1, loopback);
                 var outgoing = new Socket(loopback, listener.getLocalPort());
                 var incoming = listener.accept()) {
-            Thread.ofVirtual().start(((SSLSocket) server.getSocketFactory().createSocket(incoming, null, true))::getSession);
+            Thread.ofVirtual()
+                    .start(((SSLSocket) server.getSocketFactory().createSocket(incoming, null, true))::getSession);
             var socket = (SSLSocket) client.getSocketFactory().createSocket(outgoing, name, 443, true);
             var parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");

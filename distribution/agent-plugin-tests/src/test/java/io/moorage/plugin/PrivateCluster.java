@@ -42,7 +42,8 @@ final class PrivateCluster {
                         "--mount",
                         "sh",
                         "-ec",
-                        "mkdir -p /run/netns; mount -t tmpfs none /run/netns; ip link set lo up; ip address add %s dev lo; echo ready; exec cat".formatted(AGENT_IP))
+                        "mkdir -p /run/netns; mount -t tmpfs none /run/netns; ip link set lo up; ip address add %s dev lo; echo ready; exec cat"
+                                .formatted(AGENT_IP))
                 .redirectErrorStream(true)
                 .start();
         assertThat(namespaces.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");

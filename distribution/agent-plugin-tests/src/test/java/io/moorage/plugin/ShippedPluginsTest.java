@@ -145,7 +145,8 @@ class ShippedPluginsTest {
                 echo outside >$0/index.html
                 ip netns exec other busybox httpd -f -h $0 >/dev/null 2>&1 & echo $! >$0/pid
                 """, files.toString(), PrivateCluster.AGENT_IP));
-        var served = BLUE + ", 'container': {'type': 'MESOS', 'portMappings': [{'containerPort': 80, 'hostPort': 31007}]}";
+        var served =
+                BLUE + ", 'container': {'type': 'MESOS', 'portMappings': [{'containerPort': 80, 'hostPort': 31007}]}";
         var request = "ip netns exec other curl -s --noproxy '*' -m 20 $0:31007 || echo failed";
 
         try {
@@ -159,8 +160,10 @@ class ShippedPluginsTest {
             assertThat(report).startsWith("outside", "10.77.0.2").hasSize(4);
             assertThat(report.get(2)).isEqualTo(report.get(3)).isNotEqualTo(cluster.run(List.of("uname", "-n")));
             assertThat(cluster.exec("gateway", "uname -n")).containsExactly(report.get(2));
-            assertThat(cluster.run(List.of("sh", "-c", request, PrivateCluster.AGENT_IP))).isEqualTo("inside");
-            assertThat(cluster.run(List.of("sh", "-c", request, "198.51.100.1"))).isEqualTo("failed");
+            assertThat(cluster.run(List.of("sh", "-c", request, PrivateCluster.AGENT_IP)))
+                    .isEqualTo("inside");
+            assertThat(cluster.run(List.of("sh", "-c", request, "198.51.100.1")))
+                    .isEqualTo("failed");
         } finally {
             var undo = "kill $(cat $0/pid); ip link delete out; ip netns delete other; iptables -P FORWARD ACCEPT";
             cluster.run(List.of("sh", "-ec", undo, files.toString()));
@@ -283,7 +286,8 @@ class ShippedPluginsTest {
     }
 
     private void awaitNoNetworkState() throws Exception {
-        var list = "ls /run/netns; ip -o link show type veth; iptables -t nat -S | grep 31007; iptables -S | grep moorage; find $0 -name '10.77.*'";
+        var list =
+                "ls /run/netns; ip -o link show type veth; iptables -t nat -S | grep 31007; iptables -S | grep moorage; find $0 -name '10.77.*'";
         PrivateCluster.await(() -> cluster.run(List.of("sh", "-c", list, files.toString())), String::isEmpty);
     }
 }

@@ -108,11 +108,13 @@ class ArchiveTest {
                 """);
 
         // when
-        moorage.moor(Map.of("MOOR_NO_CACHE", "1", "TZDIR", zones.toString()), "up", "--detach", "--http", "127.0.0.1:0");
+        moorage.moor(
+                Map.of("MOOR_NO_CACHE", "1", "TZDIR", zones.toString()), "up", "--detach", "--http", "127.0.0.1:0");
         moorage.moor("run", job.toString());
 
         // then
-        assertThat(moorage.moor("describe", "noon", "--output", "json").output()).contains("T06:30:00");
+        assertThat(moorage.moor("describe", "noon", "--output", "json").output())
+                .contains("T06:30:00");
     }
 
     @Test

@@ -93,7 +93,8 @@ class TaskDiskTest {
     @Test
     @Tag("root")
     void shouldTreatFewInodesAsDiskPressure(@TempDir Path disk) throws Exception {
-        assumeTrue(shell(disk, "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$PWD\"") == 0, "Mounting requires root.");
+        assumeTrue(
+                shell(disk, "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$PWD\"") == 0, "Mounting requires root.");
         try (var machine = new OneMachine(Optional.of(disk), "--runtime=process")) {
             // when a burst of tasks needs several times the inodes of the disk
             machine.client
@@ -103,7 +104,8 @@ class TaskDiskTest {
             // then
             machine.await(
                     "all have succeeded",
-                    () -> Optional.of(machine.json(BATCH + "/many").path("state").asText())
+                    () -> Optional.of(
+                                    machine.json(BATCH + "/many").path("state").asText())
                             .filter("succeeded"::equalsIgnoreCase));
 
             // when one task keeps creating files

@@ -166,7 +166,8 @@ public final class Agent implements AutoCloseable {
         closers.push(loop);
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
-        disk = new DiskWatch(settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer, diskWarning);
+        disk = new DiskWatch(
+                settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer, diskWarning);
         closers.push(disk);
         executors = new ExecutorApi(
                 vertx,

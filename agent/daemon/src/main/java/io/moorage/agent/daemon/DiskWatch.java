@@ -224,7 +224,8 @@ final class DiskWatch implements AutoCloseable {
         return SandboxUsage.toEvict(usages, space.missingBytes(), space.reserveBytes() / 10)
                 .map(usage -> kill(
                         usage.container(),
-                        "Evicted because the agent's disk is nearly full: %s. %s".formatted(usage.describe(), WRITE_LESS)));
+                        "Evicted because the agent's disk is nearly full: %s. %s"
+                                .formatted(usage.describe(), WRITE_LESS)));
     }
 
     private Optional<ContainerId> evictForInodes() throws IOException {

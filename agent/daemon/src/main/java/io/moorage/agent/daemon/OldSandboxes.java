@@ -216,7 +216,8 @@ final class OldSandboxes implements AutoCloseable {
 
     private boolean isUnused(Path directory) {
         var prefix = directory + "/";
-        return image.get().runningContainers().stream().noneMatch(container -> container.sandbox().startsWith(prefix));
+        return image.get().runningContainers().stream()
+                .noneMatch(container -> container.sandbox().startsWith(prefix));
     }
 
     private boolean isOver(Path run) {

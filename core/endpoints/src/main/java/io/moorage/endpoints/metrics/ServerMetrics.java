@@ -36,7 +36,8 @@ public final class ServerMetrics {
         scrape.gauge(
                 "moorage_disk_free_bytes", "Usable space on the data directory's file system.", disk.getUsableSpace());
         var inodes = Inodes.read(directory);
-        scrape.gauge("moorage_disk_inodes", "Inodes of the data directory's file system; 0 if unlimited.", inodes.total());
+        scrape.gauge(
+                "moorage_disk_inodes", "Inodes of the data directory's file system; 0 if unlimited.", inodes.total());
         scrape.gauge("moorage_disk_free_inodes", "Free inodes of the data directory's file system.", inodes.free());
     }
 }

@@ -68,7 +68,8 @@ public final class SandboxIsolator implements Isolator, Configurable {
                 bubblewrap = new Bubblewrap(hidden, bubblewrap.writable(), launcher);
                 var command = new ArrayList<>(bubblewrap.common());
                 command.add("true");
-                var trial = new ProcessBuilder(command).redirectErrorStream(true).start();
+                var trial =
+                        new ProcessBuilder(command).redirectErrorStream(true).start();
                 var output = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
                 if (trial.onExit().join().exitValue() == 0) {
                     if (launcher.isEmpty()) {

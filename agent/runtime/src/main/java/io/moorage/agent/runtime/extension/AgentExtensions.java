@@ -78,7 +78,8 @@ public final class AgentExtensions implements AutoCloseable {
             var host = HostInspection.read(dataDirectory);
             for (var extension : extensions) {
                 opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
-                opened.getLast().open(new ExtensionContext(state.toString(), dataDirectory.toString(), agentIp), pollInterval);
+                opened.getLast()
+                        .open(new ExtensionContext(state.toString(), dataDirectory.toString(), agentIp), pollInterval);
             }
             activate(pluginId, opened);
         } catch (IOException e) {

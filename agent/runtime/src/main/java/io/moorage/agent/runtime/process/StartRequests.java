@@ -66,7 +66,8 @@ final class StartRequests {
                 ? StartupVariables.NONE
                 : StartupVariables.of(container, inner);
         var rest = delayed.removeFrom(container);
-        var outer = accepted(builtIn.prepare(handedOver ? rest.withEnvironment(new TreeMap<>()) : rest, inner.limits()));
+        var outer =
+                accepted(builtIn.prepare(handedOver ? rest.withEnvironment(new TreeMap<>()) : rest, inner.limits()));
         return request(rest, delayed.restoreAfter(inner.plus(outer)), user, wrapped);
     }
 

@@ -447,7 +447,11 @@ public abstract class ContainerizerContract {
         // then
         Await.until(
                 "its shared memory is counted",
-                () -> ContainerUsage.now().of(pid).getOrDefault("mem_rss_bytes", 0).longValue() >= 20_000_000);
+                () -> ContainerUsage.now()
+                                .of(pid)
+                                .getOrDefault("mem_rss_bytes", 0)
+                                .longValue()
+                        >= 20_000_000);
     }
 
     protected boolean hasCgroupsOfItsOwn() {

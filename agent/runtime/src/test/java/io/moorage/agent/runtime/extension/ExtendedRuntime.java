@@ -84,7 +84,7 @@ public final class ExtendedRuntime implements AutoCloseable {
         var id = new ContainerId(UUID.randomUUID().toString());
         var task = builder.build();
         var environment = new TreeMap<>(task.command().environment());
-        environment.put("PATH", "/usr/bin:/bin");
+        environment.putIfAbsent("PATH", "/usr/bin:/bin");
         launched.add(new ContainerConfig(
                 id,
                 new FrameworkId("f"),

@@ -63,14 +63,18 @@ class CgroupContainerizerTest extends ProcessContainerizerTest {
     void shouldJoinCgroupsBeforeTheTasksLoaderVariablesApply() throws IOException {
         // given a variable that makes the loader print a line for each program
         var environment = new TreeMap<>(Map.of("LD_PRELOAD", "/no/such/library.so"));
-        var task = config(new CommandInfo(false, "/bin/true", List.of(), new TreeMap<>()), environment, Resources.of(0.1, 32, 0));
+        var task = config(
+                new CommandInfo(false, "/bin/true", List.of(), new TreeMap<>()), environment, Resources.of(0.1, 32, 0));
 
         // when
         containerizer.launch(task);
         events.exited(task.containerId());
 
         // then only the task's program saw it
-        assertThat(Files.readAllLines(Path.of(task.sandbox(), "stderr"))).singleElement().asString().contains("LD_PRELOAD");
+        assertThat(Files.readAllLines(Path.of(task.sandbox(), "stderr")))
+                .singleElement()
+                .asString()
+                .contains("LD_PRELOAD");
     }
 
     @Test
