@@ -1,4 +1,4 @@
-# Redis on a persistent volume, and a web app that counts its visits there. Both listen on loopback only.
+# Redis on a persistent volume, and a web app that counts its visits there. Both listen on their agent's address.
 # On Debian: apt-get install redis-server bind9-dnsutils python3
 #
 #   moor up --detach --dns 127.0.0.1:8053
@@ -14,7 +14,7 @@ apps:
     # A process title would overwrite the environment from which the health check gets it.
     cmd: |
       exec redis-server - <<END
-      bind 127.0.0.1
+      bind $MOORAGE_HOST_IP
       port $PORT0
       requirepass "$REDISCLI_AUTH"
       dir data
@@ -31,7 +31,7 @@ apps:
       REDISCLI_AUTH: {secret: password}
     healthChecks:
       - protocol: COMMAND
-        command: {value: redis-cli -p $PORT0 ping | grep -q PONG}
+        command: {value: redis-cli -h $MOORAGE_HOST_IP -p $PORT0 ping | grep -q PONG}
         delaySeconds: 1
         intervalSeconds: 2
 
@@ -49,18 +49,22 @@ apps:
 
       class Counter(http.server.BaseHTTPRequestHandler):
           def do_GET(self):
-              port = int(run("dig @127.0.0.1 -p $DNS_PORT +short SRV _redis-shop._tcp.marathon.mesos")[2])
-              visits = int(run(f"redis-cli -p {port} incr visits")[0])
+              dig = "dig @$DNS_HOST -p $DNS_PORT +short"
+              host = run(f"{dig} A redis-shop.marathon.mesos")[0]
+              port = int(run(f"{dig} SRV _redis-shop._tcp.marathon.mesos")[2])
+              visits = int(run(f"redis-cli -h {host} -p {port} incr visits")[0])
               self.send_response(200)
               self.end_headers()
               self.wfile.write(f"Visit {visits}\n".encode())
 
-      http.server.HTTPServer(("127.0.0.1", int(os.environ["PORT0"])), Counter).serve_forever()
+      http.server.HTTPServer((os.environ["MOORAGE_HOST_IP"], int(os.environ["PORT0"])), Counter).serve_forever()
       END
     secrets:
       password: {source: redis-password}
     env:
       REDISCLI_AUTH: {secret: password}
+      # On a cluster of several hosts, use the address of a master or proxy that has --dns.
+      DNS_HOST: 127.0.0.1
       DNS_PORT: "8053"
     healthChecks:
       - {protocol: MESOS_TCP, portIndex: 0, delaySeconds: 1, intervalSeconds: 2}

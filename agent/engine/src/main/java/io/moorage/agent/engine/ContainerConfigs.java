@@ -154,6 +154,7 @@ final class ContainerConfigs {
         environment.put("MESOS_TASK_ID", task.taskId().value());
         environment.put("MESOS_AGENT_ID", turn.agentId().orElseThrow().value());
         environment.put("MESOS_FRAMEWORK_ID", frameworkId.value());
+        environment.put("MOORAGE_HOST_IP", turn.ip());
         environment.putAll(task.command().environment());
         return environment;
     }

@@ -54,7 +54,8 @@ class LaunchesTest {
                 .containsEntry("MESOS_TASK_ID", "t")
                 .containsEntry("MESOS_AGENT_ID", "c-1-A1")
                 .containsEntry("MESOS_FRAMEWORK_ID", "f-1")
-                .hasSize(6);
+                .containsEntry("MOORAGE_HOST_IP", "10.0.0.1")
+                .hasSize(7);
     }
 
     @Test

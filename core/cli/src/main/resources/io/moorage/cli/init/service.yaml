@@ -2,7 +2,7 @@
 # Create or update it with 'moor run FILE'. All fields: docs/services.md
 id: "{{name}}"
 
-# A shell command that stays in the foreground. A server should listen on $PORT0.
+# A shell command that stays in the foreground. A server should listen on $MOORAGE_HOST_IP:$PORT0.
 cmd: |
   while true; do
     echo "Hello from $MARATHON_APP_ID on $HOST"
