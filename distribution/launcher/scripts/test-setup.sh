@@ -10,12 +10,13 @@ docker     | busybox_is_there | busybox-static     | -             | a static bu
 registry   | registry_there   | docker-registry    | -             | docker-registry (for tests of private images)
 browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
+redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
+hosts      | host_tools_there | docker.io iproute2 iptables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
   [ -n "$full$pattern" ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
-redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
@@ -83,6 +84,8 @@ busybox_is_there() { [ -x /bin/busybox ] || [ -x /usr/bin/busybox ]; }
 browser_is_there() { command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null; }
 
 registry_there() { command -v docker-registry >/dev/null; }
+
+host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables nsenter dig curl 2>/dev/null; }
 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
 shellcheck_there() { command -v shellcheck >/dev/null; }

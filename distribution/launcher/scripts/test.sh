@@ -7,7 +7,7 @@
 . "$root/distribution/launcher/scripts/test-report.sh"
 
 # Each suite is a JUnit tag.
-SUITES="simulation faults scenarios console replay packaging upgrade spark engines vm"
+SUITES="simulation faults soak scenarios console replay packaging upgrade spark engines vm"
 
 test_usage_error() {
   fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE]', with --no-setup or --seeds N."

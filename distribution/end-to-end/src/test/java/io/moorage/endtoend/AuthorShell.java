@@ -50,7 +50,11 @@ final class AuthorShell implements AutoCloseable {
 
     /** Makes {@code ~/moorage} look like an unpacked archive, without the time that packing one takes. */
     void linkBuild() throws IOException {
-        var moorage = Files.createDirectories(home.resolve("moorage"));
+        linkBuild(home.resolve("moorage"));
+    }
+
+    static void linkBuild(Path directory) throws IOException {
+        var moorage = Files.createDirectories(directory);
         Files.copy(ROOT.resolve("moor"), moorage.resolve("moor"));
         for (var part : List.of("moor.jar", "lib", "plugins", "maven")) {
             Files.createSymbolicLink(moorage.resolve(part), LAUNCHER.resolve(part));

@@ -15,11 +15,15 @@ final class FaultNetwork {
     private final List<String> rules = new ArrayList<>();
 
     FaultNetwork(String namespacePrefix) throws IOException, InterruptedException {
+        this(namespacePrefix, HOSTS);
+    }
+
+    FaultNetwork(String namespacePrefix, List<String> hosts) throws IOException, InterruptedException {
         prefix = namespacePrefix;
         run(ROUTER, "echo 1 >/proc/sys/net/ipv4/ip_forward");
         // Reverse path filtering would make a one-way partition drop both directions.
         run(ROUTER, "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter");
-        for (var host : HOSTS) {
+        for (var host : hosts) {
             run(host, "ip route add 10.77.0.0/24 via " + CabledHosts.MASTER);
         }
     }

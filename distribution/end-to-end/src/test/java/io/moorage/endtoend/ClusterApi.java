@@ -1,0 +1,102 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import io.moorage.endtoend.FaultClient.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/** The HTTP API of a {@link MultiHostCluster}, called with curl and the team's token. */
+final class ClusterApi {
+    private final MultiHostCluster cluster;
+    private final AtomicInteger requests = new AtomicInteger();
+
+    ClusterApi(MultiHostCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Sends one request to the next master in turn. */
+    Response send(String method, String path, String body) {
+        var masters = cluster.masters();
+        return send(masters.get(requests.getAndIncrement() % masters.size()), method, path, body);
+    }
+
+    Response send(TestHost master, String method, String path, String body) {
+        var result = cluster.team()
+                .with("URL", "https://" + MultiHostCluster.endpoint(master) + path)
+                .with("BODY", body)
+                .run("""
+                        curl -sS --max-time 15 -X %s -H "Authorization: Bearer $MOOR_TOKEN" -w '%%{http_code}' \\
+                          -H 'Content-Type: application/json' ${BODY:+--data-binary "$BODY"} "$URL"
+                        """.formatted(method));
+        var output = result.output();
+        if (result.exitCode() != 0) {
+            return new Response(0, output);
+        }
+        int status = output.length() - 3;
+        return new Response(Integer.parseInt(output.substring(status)), output.substring(0, status));
+    }
+
+    /** Creates a workload in a cluster without faults. */
+    void create(String path, String definition) {
+        var response = send("POST", path, definition);
+        assertThat(response.ok()).as("POST %s: %s", path, response).isTrue();
+    }
+
+    /** Returns whether a change was acknowledged. Fails if it was rejected for any cause but an outage. */
+    boolean write(String method, String path, String body) {
+        var response = send(method, path, body);
+        if (!response.ok()) {
+            assertThat(response.status())
+                    .as("%s %s: %s", method, path, response)
+                    .isIn(0, 503);
+        }
+        return response.ok();
+    }
+
+    /** Returns a resource as soon as a master serves it. */
+    JsonNode read(String path) {
+        return await(path, "any response", response -> true);
+    }
+
+    /** Waits until a resource meets a condition, and returns it. */
+    JsonNode await(String path, String condition, Predicate<JsonNode> holds) {
+        return Patience.await(
+                Patience.LONG,
+                path + ": " + condition,
+                () -> Optional.of(send("GET", path, ""))
+                        .filter(Response::ok)
+                        .map(response -> Json.read(response.body()))
+                        .filter(holds),
+                () -> send("GET", path, "").toString());
+    }
+
+    /** Waits until an app has that many tasks, all healthy, and no deployment. Returns the tasks. */
+    List<JsonNode> awaitHealthy(String app, int instances) {
+        var found = await("/v2/apps/" + app, instances + " healthy instances", response -> {
+            var state = response.path("app");
+            return state.path("tasksHealthy").asInt() == instances
+                    && state.path("tasks").size() == instances
+                    && state.path("deployments").isEmpty();
+        });
+        return found.at("/app/tasks").valueStream().toList();
+    }
+
+    /** Waits until a master leads, and returns it. */
+    TestHost leader() {
+        return Patience.await(
+                Patience.LONG,
+                "a master leads",
+                () -> cluster.masters().stream()
+                        .filter(master -> {
+                            var ready = send(master, "GET", "/moorage/v1/ready", "");
+                            return ready.ok() && !Json.read(ready.body()).has("leader");
+                        })
+                        .findFirst(),
+                () -> cluster.logs().toString());
+    }
+}

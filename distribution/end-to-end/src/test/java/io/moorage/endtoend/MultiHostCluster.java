@@ -1,0 +1,245 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * A cluster as a site runs it: three masters with TLS, two agents with a Docker engine each, a proxy with DNS, and a team
+ * with a confined token. Every host is a network namespace, and the commands are those of docs/cluster-hosts.md.
+ *
+ * <p>Tests that use it need the tags {@code root}, {@code docker} and {@code hosts}.
+ */
+final class MultiHostCluster {
+    static final String TEAM = "shop";
+    static final String IMAGE = "moorage-example/web:1";
+    /** The proxy serves HTTP on port 8000 and DNS on port 8053 of this address. */
+    static final String GATEWAY = CabledHosts.MASTER;
+
+    private static final List<String> HOSTS = List.of("master1", "master2", "master3", "node1", "node2");
+    private static final String POLICY = """
+            {"roles": {"%s": {"proxy_hosts": ["*.localhost"]}}}""".formatted(TEAM);
+
+    private final Path directory;
+    private final CabledHosts namespaces;
+    private final FaultNetwork network;
+    private final List<TestHost> hosts = new ArrayList<>();
+    private final Map<String, HostDocker> engines = new LinkedHashMap<>();
+    private final Map<String, MoorProcess> servers = new LinkedHashMap<>();
+    private final Thread stopAtExit = new Thread(this::stopQuietly);
+    private final TestHost operator;
+    private TestHost team;
+
+    /** Creates the hosts. The directory's path must be short, because it will hold Unix sockets. */
+    MultiHostCluster(Path directory) throws IOException, InterruptedException {
+        this.directory = directory;
+        // Tasks run as the team's user, who must be able to reach the sandboxes.
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        AuthorShell.linkBuild(directory.resolve("moorage"));
+        namespaces = new CabledHosts(HOSTS.toArray(String[]::new));
+        network = new FaultNetwork(namespaces.namespacePrefix(), HOSTS);
+        for (int i = 0; i < HOSTS.size(); i++) {
+            hosts.add(host(HOSTS.get(i), HOSTS.get(i), CabledHosts.address(i)).with("MOOR_NO_CACHE", "1"));
+        }
+        operator = client("operator");
+        team = client("team");
+    }
+
+    private TestHost client(String name) throws IOException {
+        return host(name, FaultNetwork.ROUTER, GATEWAY)
+                .with("MOOR_MASTER", "https://" + endpoint(masters().getFirst()))
+                .with("MOOR_WATCH", "0s")
+                .with("EXAMPLES", AuthorShell.ROOT.resolve("examples").toString());
+    }
+
+    private TestHost host(String name, String namespace, String address) throws IOException {
+        var home = Files.createDirectories(directory.resolve(name));
+        return new TestHost(
+                name,
+                address,
+                Path.of("/run/netns", namespaces.namespacePrefix() + namespace),
+                home,
+                Map.of(
+                        "PATH",
+                        directory.resolve("moorage") + ":" + System.getenv("PATH"),
+                        "MOOR_JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "MOOR_JAVA_OPTS",
+                        "-Xmx512m -XX:TieredStopAtLevel=1",
+                        "DOCKER_HOST",
+                        "unix://" + home.resolve("docker.sock")));
+    }
+
+    /** Starts one master with the agents and the proxy, and then adds the other masters. */
+    void start() throws IOException {
+        Runtime.getRuntime().addShutdownHook(stopAtExit);
+        for (var agent : agents()) {
+            engines.put(agent.name(), new HostDocker(agent));
+        }
+        operator.output("moor cluster init");
+        startMaster(masters().getFirst(), "");
+        joinAgents();
+        createTokens();
+        startProxy();
+        addMasters();
+        operator.await("moor agents", "node1", "node2");
+    }
+
+    private void startMaster(TestHost master, String flags) throws IOException {
+        Files.copy(
+                operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
+        Files.writeString(master.home().resolve("policy.json"), POLICY);
+        var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
+                .formatted(endpoint(master), flags);
+        servers.put(master.name(), master.start("moor", command));
+    }
+
+    private void joinAgents() throws IOException {
+        var token = operator.output(
+                "moor cluster token --uses 2 --master " + endpoint(masters().getFirst()) + " 2>/dev/null");
+        for (var agent : agents()) {
+            engines.get(agent.name()).awaitReady();
+            agent.output(AuthorShell.ROOT.resolve("examples/build-web-image.sh").toString());
+        }
+        awaitListening(masters().getFirst());
+        for (var agent : agents()) {
+            agent.output("moor agent join %s --ip %s --no-start".formatted(token.strip(), agent.address()));
+            var command = "moor agent --ip %s --hostname %s --resources 'cpus:4;mem:4096;disk:8192'"
+                    .formatted(agent.address(), agent.name());
+            servers.put(agent.name(), agent.start("moor", command));
+        }
+    }
+
+    private void createTokens() {
+        operator.output("moor token create operator --save");
+        operator.output("moor cluster authority > authority.pem");
+        team = signIn(team, "developer --role " + TEAM);
+    }
+
+    private TestHost signIn(TestHost client, String tokenArguments) {
+        var trusting = client.with(
+                "CURL_CA_BUNDLE", operator.home().resolve("authority.pem").toString());
+        trusting.output("mkdir -p ~/.moor/authorities; cp $CURL_CA_BUNDLE ~/.moor/authorities/");
+        var token = operator.output("moor token create %s 2>/dev/null".formatted(tokenArguments));
+        return trusting.with("MOOR_TOKEN", token.strip());
+    }
+
+    private void startProxy() throws IOException {
+        var gateway = signIn(client("proxy"), "proxy");
+        servers.put(
+                "proxy", gateway.start("moor", "moor proxy --http %s:8000 --dns %s:8053".formatted(GATEWAY, GATEWAY)));
+        gateway.await("curl -sS -i %s:8000; cat moor.log".formatted(GATEWAY), " 404 ");
+    }
+
+    private void addMasters() throws IOException {
+        var added = masters().subList(1, 3);
+        for (var master : added) {
+            startMaster(master, "--join " + endpoint(masters().getFirst()));
+        }
+        added.forEach(this::awaitListening);
+        operator.output("moor masters add %s %s".formatted(endpoint(added.get(0)), endpoint(added.get(1))));
+    }
+
+    private void awaitListening(TestHost master) {
+        master.await("cat moor.log", "listening");
+    }
+
+    static String endpoint(TestHost master) {
+        return master.address() + ":5050";
+    }
+
+    List<TestHost> masters() {
+        return hosts.subList(0, 3);
+    }
+
+    List<TestHost> agents() {
+        return hosts.subList(3, hosts.size());
+    }
+
+    /** Returns a shell with a saved, unrestricted token. */
+    TestHost operator() {
+        return operator;
+    }
+
+    /** Returns a shell whose token is confined to {@link #TEAM}, and whose curl trusts the cluster. */
+    TestHost team() {
+        return team;
+    }
+
+    /** Returns the process of a master or an agent. */
+    MoorProcess server(TestHost host) {
+        return servers.get(host.name());
+    }
+
+    MoorProcess proxy() {
+        return servers.get("proxy");
+    }
+
+    HostDocker docker(TestHost agent) {
+        return engines.get(agent.name());
+    }
+
+    /** Returns the output of every master, agent and proxy, by name. */
+    Map<String, String> logs() {
+        var logs = new LinkedHashMap<String, String>();
+        servers.forEach((name, server) -> logs.put(name, server.output()));
+        return logs;
+    }
+
+    /** Fails if a log asks an operator to act, or contains the team's token. */
+    void assertCleanLogs() {
+        var token = team.environment().get("MOOR_TOKEN");
+        logs().forEach((name, log) -> assertThat(
+                        log.lines().filter(line -> line.contains(" ERROR ") || line.contains(token)))
+                .as("errors and tokens in the log of " + name)
+                .isEmpty());
+    }
+
+    /** Drops all packets between a host and the other masters and agents. Clients and the proxy still reach it. */
+    void isolate(TestHost host) throws IOException, InterruptedException {
+        int number = hosts.indexOf(host);
+        var others = IntStream.range(0, hosts.size())
+                .filter(other -> other != number)
+                .boxed()
+                .toList();
+        network.drop(List.of(number), others);
+        network.drop(others, List.of(number));
+    }
+
+    void heal() throws IOException, InterruptedException {
+        network.heal();
+    }
+
+    /** Stops every process and task, also after a failed start. The files stay. */
+    void stop() throws IOException, InterruptedException {
+        Runtime.getRuntime().removeShutdownHook(stopAtExit);
+        stopProcesses();
+    }
+
+    private void stopQuietly() {
+        try {
+            stopProcesses();
+        } catch (IOException | InterruptedException e) {
+            System.err.println("Cannot stop the cluster in " + directory + ": " + e);
+        }
+    }
+
+    private void stopProcesses() throws IOException, InterruptedException {
+        for (var server : servers.values()) {
+            server.killHard();
+        }
+        Keepers.endBelow(directory);
+        for (var engine : engines.values()) {
+            engine.stop();
+        }
+        namespaces.close();
+    }
+}

@@ -1,0 +1,223 @@
+package io.moorage.endtoend;
+
+import static io.moorage.endtoend.MultiHostCluster.GATEWAY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples on a {@link MultiHostCluster}, with a team's confined token. */
+@Tag("root")
+@Tag("docker")
+@Tag("hosts")
+@Tag("redis")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MultiHostTest {
+    /** The engines suite runs these. */
+    private static final Set<String> ENGINE_EXAMPLES = Set.of("flink.json", "hadoop.json", "ray.json");
+
+    private static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
+
+    private static MultiHostCluster cluster;
+    private static TestHost team;
+    private static ClusterApi api;
+
+    @BeforeAll
+    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        cluster = new MultiHostCluster(directory);
+        cluster.start();
+        team = cluster.team();
+        api = new ClusterApi(cluster);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        cluster.stop();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldRunEveryExample() throws IOException {
+        try (var files = Files.list(AuthorShell.ROOT.resolve("examples"))) {
+            return files
+                    .map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches(".*\\.(json|yaml)") && !ENGINE_EXAMPLES.contains(name))
+                    .sorted()
+                    .toList()
+                    .stream()
+                    .map(name -> dynamicTest(name, () -> check(name)));
+        }
+    }
+
+    private static void check(String example) {
+        var run = "moor run --timeout 200 $EXAMPLES/" + example;
+        switch (example) {
+            case "best-parameters.yaml" ->
+                assertThat(team.output(run + "; moor logs tune--pick")).contains("best of 12:", "RATE=0.4 ROUNDS=8");
+            case "ci-pipeline.yaml" ->
+                assertThat(team.output(run + "; moor batch outputs ci--package 0 | tar -xO | tar -xzO TESTED"))
+                        .contains("square of 1: 1", "square of 4: 16");
+            case "crash-loop.json" -> checkFailure(example, "crash-loop", "exit code 3");
+            case "custom-engine.yaml" -> checkEngine(run);
+            case "gang.yaml" ->
+                assertThat(team.output(run + "; moor logs ring"))
+                        .contains("rank 0 of 4: the sum is 10", "rank 3 of 4: the sum is 10");
+            case "nightly.json" -> checkCronJob(run);
+            case "pod.json" -> checkPod(run);
+            case "shop.yaml" -> checkShop();
+            case "sweep.json" ->
+                assertThat(team.output(run + "; moor batch logs sweep 99")).contains("square of 99: 9801");
+            case "too-big.json" -> checkFailure(example, "too-big", "100000");
+            case "web-autoscale.json" -> checkProxy(run);
+            case "web-docker.json" -> checkContainers(run);
+            case "web.json" -> checkLoopbackServer(run);
+            default -> throw new AssertionError("Add a check for examples/" + example);
+        }
+    }
+
+    private static void checkFailure(String example, String app, String cause) {
+        var result = team.with("MOOR_WATCH", "60s").run("moor run $EXAMPLES/" + example);
+        remove("/v2/apps/" + app);
+
+        assertThat(result.output()).contains(cause);
+        assertThat(result.exitCode()).isEqualTo(1);
+    }
+
+    private static void checkEngine(String run) {
+        var hint = team.output(run)
+                .lines()
+                .filter(line -> line.contains("curl http"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(team.output(hint.substring(hint.indexOf("curl")))).contains("Hello from files");
+        team.output("moor rm files --purge");
+    }
+
+    private static void checkCronJob(String run) {
+        team.output(run);
+        assertThat(api.send("PUT", "/v1/scheduler/job/nightly", "").ok()).isTrue();
+
+        team.await("moor logs nightly", "Filesystem");
+    }
+
+    private static void checkPod(String run) {
+        team.output(run);
+
+        team.await(request("clock", "-i"), "200 OK", " UTC ");
+        remove("/v2/pods/clock");
+    }
+
+    private static void checkShop() {
+        team.output("echo sesame | moor secret set redis-password");
+        team.output("sed 's/DNS_HOST: .*/DNS_HOST: %s/' $EXAMPLES/shop.yaml > shop.yaml".formatted(GATEWAY));
+        team.output("moor run --timeout 200 shop.yaml");
+        team.await(DIG + "SRV _web-shop._tcp.marathon.mesos", "marathon");
+
+        assertThat(team.output(request("web-shop", ""))).isEqualTo("Visit 1\n");
+        assertThat(team.output(request("web-shop", ""))).isEqualTo("Visit 2\n");
+        remove("/v2/groups/shop");
+    }
+
+    private static void checkProxy(String run) {
+        team.output(run);
+
+        team.await("curl -sS -H 'Host: shop.localhost' %s:8000".formatted(GATEWAY), "stdout");
+        team.await("curl -sS %s:10080".formatted(GATEWAY), "stdout");
+        assertThat(team.output("moor logs shop")).contains("\"GET / HTTP/1.1\" 200", GATEWAY);
+        remove("/v2/apps/shop");
+    }
+
+    private static void checkContainers(String run) {
+        team.output(run);
+        api.awaitHealthy("web-docker", 2);
+
+        team.await(request("web-docker", ""), "Served by busybox");
+        assertThat(team.output("moor exec web-docker -- /bin/busybox cat /www/index.html"))
+                .contains("Served by busybox");
+        remove("/v2/apps/web-docker");
+    }
+
+    private static void checkLoopbackServer(String run) {
+        team.output(run);
+        api.awaitHealthy("web", 2);
+
+        assertThat(team.output("moor logs web")).contains("Serving");
+        assertThat(team.output("moor exec web -- id -u")).containsPattern("(?m)^(19|20)\\d{8}$");
+        remove("/v2/apps/web");
+    }
+
+    @Test
+    void shouldPassEveryKindOfHealthCheckOnBothAgents() {
+        var checks = """
+                "instances": 2, "cpus": 0.1, "mem": 32, "constraints": [["hostname", "UNIQUE"]],
+                "healthChecks": [{"protocol": "HTTP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0},
+                  {"protocol": "TCP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0},
+                  {"protocol": "MESOS_HTTP", "intervalSeconds": 2, "timeoutSeconds": 1, "delaySeconds": 0}]""";
+        api.create("/v2/apps", """
+                {"id": "bridged", "networks": [{"mode": "container/bridge"}], %s,
+                 "container": {"type": "DOCKER", "docker": {"image": "%s"}, "portMappings": [{"containerPort": 8080}]}}
+                """.formatted(checks, MultiHostCluster.IMAGE));
+        api.create("/v2/apps", """
+                {"id": "bound", "cmd": "touch index.html; exec busybox httpd -f -p $MOORAGE_HOST_IP:$PORT0", %s}
+                """.formatted(checks));
+
+        for (var app : List.of("bridged", "bound")) {
+            assertThat(api.awaitHealthy(app, 2))
+                    .map(task -> task.path("host").asText())
+                    .containsExactlyInAnyOrder("node1", "node2");
+            team.await(
+                    DIG + app + ".marathon.mesos",
+                    cluster.agents().stream().map(TestHost::address).toArray(String[]::new));
+            remove("/v2/apps/" + app);
+        }
+    }
+
+    /** Runs last, because it leaves two masters. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void shouldFollowTheMastersAfterTheFirstIsLost() throws Exception {
+        // given: the saved token and the proxy were set up with the first master's address only
+        cluster.server(cluster.masters().getFirst()).killHard();
+        var leader = MultiHostCluster.endpoint(api.leader());
+
+        // when
+        Files.writeString(cluster.operator().home().resolve("late.json"), """
+                {"id": "late", "cmd": "echo after failover >index.html; exec busybox httpd -f -p $PORT0",
+                 "cpus": 0.1, "mem": 32, "portDefinitions": [{"port": 10099}]}""");
+        cluster.operator().output("moor run late.json --timeout 200 --master https://" + leader);
+
+        // then
+        team.await("curl -sS %s:10099".formatted(GATEWAY), "after failover");
+        assertThat(cluster.operator().output("moor ps")).contains("late");
+        assertThat(api.send(api.leader(), "GET", "/v2/apps/late", "").status()).isEqualTo(404);
+        cluster.assertCleanLogs();
+    }
+
+    /** Returns a script that finds one instance of a service in DNS and requests its page. */
+    private static String request(String name, String curlFlags) {
+        return "read -r _ _ port host < <(%s SRV _%s._tcp.marathon.mesos); curl -sS %s $(%s $host):$port"
+                .formatted(DIG, name, curlFlags, DIG);
+    }
+
+    private static void remove(String path) {
+        var response = api.send("DELETE", path + "?force=true", "");
+        assertThat(response.ok()).as(response.toString()).isTrue();
+        api.await("/v2/deployments", "none is left", deployments -> deployments.isEmpty());
+    }
+}

@@ -1,0 +1,21 @@
+package io.moorage.endtoend;
+
+import java.time.Duration;
+
+/** One kind of churn in {@link SoakTest}, with the promises that it checks. A new feature adds an implementation. */
+interface SoakActivity {
+    /** Creates the long-lived workloads, before the first fault. */
+    void start();
+
+    /** Makes one change or request. Runs repeatedly on the activity's own thread, also during faults. */
+    void step();
+
+    /** Returns the time between steps. */
+    Duration pace();
+
+    /** Runs after each fault is repaired, while steps continue. Waits for progress, and fails on a broken promise. */
+    void verify(SoakFault.Damage damage);
+
+    /** Returns the amount of work that was checked. */
+    String summary();
+}

@@ -1,0 +1,110 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/** The faults of {@link SoakTest}. Each is injected, held for a while and repaired. */
+enum SoakFault {
+    KILL_LEADER,
+    STOP_LEADER,
+    PAUSE_LEADER,
+    ISOLATE_LEADER,
+    KILL_STANDBY,
+    KILL_ALL_MASTERS,
+    KILL_AGENT,
+    PAUSE_AGENT,
+    ISOLATE_AGENT,
+    KILL_AGENT_AND_TASKS,
+    DRAIN_AGENT,
+    KILL_PROXY;
+
+    /** Longer than an election, and shorter than the time after which an agent is unreachable. */
+    private static final Duration HOLD = Duration.ofSeconds(15);
+
+    /**
+     * What a fault is allowed to cost.
+     *
+     * @param hosts the agents whose tasks may be replaced
+     * @param requests whether requests through the proxy may fail
+     */
+    record Damage(Set<TestHost> hosts, boolean requests) {
+        static final Damage NONE = new Damage(Set.of(), false);
+    }
+
+    boolean affectsLeader() {
+        return name().endsWith("_LEADER") || this == KILL_ALL_MASTERS;
+    }
+
+    Damage inject(MultiHostCluster cluster, TestHost leader, Random random) throws IOException, InterruptedException {
+        var agent = cluster.agents().get(random.nextInt(cluster.agents().size()));
+        var standbys = cluster.masters().stream()
+                .filter(master -> !master.equals(leader))
+                .toList();
+        return switch (this) {
+            case KILL_LEADER -> crash(List.of(cluster.server(leader)));
+            case STOP_LEADER -> {
+                cluster.server(leader).stop();
+                yield startLater(List.of(cluster.server(leader)));
+            }
+            case PAUSE_LEADER -> pause(cluster.server(leader));
+            case ISOLATE_LEADER -> isolate(cluster, leader);
+            case KILL_STANDBY -> crash(List.of(cluster.server(standbys.get(random.nextInt(standbys.size())))));
+            case KILL_ALL_MASTERS ->
+                crash(cluster.masters().stream().map(cluster::server).toList());
+            case KILL_AGENT -> crash(List.of(cluster.server(agent)));
+            case PAUSE_AGENT -> pause(cluster.server(agent));
+            case ISOLATE_AGENT -> isolate(cluster, agent);
+            case KILL_AGENT_AND_TASKS -> {
+                cluster.server(agent).killHard();
+                Keepers.endBelow(agent.home());
+                cluster.docker(agent).killContainers();
+                startLater(List.of(cluster.server(agent)));
+                yield new Damage(Set.of(agent), true);
+            }
+            case DRAIN_AGENT -> {
+                var output = cluster.operator().output("moor drain %s --deadline 60s".formatted(agent.name()));
+                assertThat(output).contains(agent.name());
+                cluster.operator().output("moor reactivate " + agent.name());
+                yield new Damage(Set.of(agent), false);
+            }
+            case KILL_PROXY -> {
+                crash(List.of(cluster.proxy()));
+                yield new Damage(Set.of(), true);
+            }
+        };
+    }
+
+    private static Damage crash(List<MoorProcess> processes) throws IOException, InterruptedException {
+        for (var process : processes) {
+            process.killHard();
+        }
+        return startLater(processes);
+    }
+
+    private static Damage startLater(List<MoorProcess> processes) throws IOException, InterruptedException {
+        Thread.sleep(HOLD);
+        for (var process : processes) {
+            process.startAgain();
+        }
+        return Damage.NONE;
+    }
+
+    private static Damage pause(MoorProcess process) throws IOException, InterruptedException {
+        process.signal("STOP");
+        Thread.sleep(HOLD);
+        process.signal("CONT");
+        return Damage.NONE;
+    }
+
+    private static Damage isolate(MultiHostCluster cluster, TestHost host) throws IOException, InterruptedException {
+        cluster.isolate(host);
+        Thread.sleep(HOLD);
+        cluster.heal();
+        return Damage.NONE;
+    }
+}
