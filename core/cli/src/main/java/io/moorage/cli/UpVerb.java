@@ -158,7 +158,7 @@ final class UpVerb extends HostVerb {
 
     private ExitCode inBackground(long startedAt) throws InterruptedException {
         var files = new UpFiles(data());
-        Up.refuseTwice(files);
+        Up.prepareStart(files);
         long logBefore = Background.size(files.log());
         Process process = Background.start(surroundings(), arguments(), files.log());
         Optional<UpFiles.Record> ready = awaitReady(files, process);

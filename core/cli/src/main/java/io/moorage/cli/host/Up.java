@@ -85,14 +85,17 @@ public final class Up implements AutoCloseable {
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
-        refuseTwice(new UpFiles(flags.data()));
-        new UpFiles(flags.data())
-                .agentDirectories()
-                .forEach(data -> DiskRelief.beforeStart(data, data.resolve("work")));
+        prepareStart(new UpFiles(flags.data()));
         return new Up(surroundings, flags);
     }
 
-    public static void refuseTwice(UpFiles files) {
+    /** Rejects a second start, and deletes old sandboxes if the disk has no room for the files of this one. */
+    public static void prepareStart(UpFiles files) {
+        refuseTwice(files);
+        files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work")));
+    }
+
+    private static void refuseTwice(UpFiles files) {
         files.running()
                 .filter(record -> record.pid() != ProcessHandle.current().pid())
                 .ifPresent(record -> {
