@@ -4,7 +4,7 @@
   <!-- Standard error of a master or an agent; up in the background puts it into up.log. Verbs that end by themselves log nothing. -->
   <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder>
+    <encoder class="io.moorage.endpoints.logging.TextLogEncoder">
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n</pattern>
     </encoder>
   </appender>
@@ -19,6 +19,8 @@
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
   <!-- Warns about every rejected WebSocket upgrade, which is normal during a failover. -->
   <logger name="io.vertx.core.http.impl.HttpClientConnectionInternal" level="ERROR"/>
+  <!-- Logs the bare message of any error on a connection, which can quote what the peer sent. -->
+  <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="err"/>
   </root>

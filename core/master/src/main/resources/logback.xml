@@ -1,7 +1,7 @@
 <configuration>
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder>
+    <encoder class="io.moorage.endpoints.logging.TextLogEncoder">
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{20} - %msg%n</pattern>
     </encoder>
   </appender>
@@ -15,6 +15,8 @@
   <logger name="org.pf4j" level="WARN"/>
   <!-- They tell of each try to reach a master that is away; the watch tells it once. -->
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
+  <!-- Logs the bare message of any error on a connection, which can quote what the peer sent. -->
+  <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
   <root level="INFO">
     <appender-ref ref="STDERR"/>
   </root>

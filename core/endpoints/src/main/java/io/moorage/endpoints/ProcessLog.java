@@ -3,13 +3,15 @@ package io.moorage.endpoints;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import io.moorage.endpoints.logging.JdkLogs;
 import io.moorage.endpoints.logging.JsonLogs;
+import io.moorage.endpoints.logging.LogFiles;
+import io.moorage.endpoints.logging.TextLogEncoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this process logs, as a file that others may read: 16 MB at most, and up to three before it ({@code NAME.1} is the newest). Its level is
+ * What this process logs, as a file that operators may read over HTTP: 16 MB at most, and up to three before it ({@code NAME.1} is the newest). Its level is
  * Mesos': 0 says what is configured, 1 more, 2 and above all there is; what was raised falls back after a while. May be used from any thread.
  */
 public final class ProcessLog implements AutoCloseable {
@@ -59,6 +61,7 @@ public final class ProcessLog implements AutoCloseable {
                     "Cannot write to log file '%s'. Grant the process write permission, or use another directory."
                             .formatted(path));
         }
+        JdkLogs.redact();
         var appender = appender(context(), path.toString());
         return new ProcessLog(Optional.of(path), () -> {
             context().getLogger(Logger.ROOT_LOGGER_NAME).detachAppender(appender);
@@ -75,7 +78,13 @@ public final class ProcessLog implements AutoCloseable {
     }
 
     private static RollingFileAppender<ILoggingEvent> appender(LoggerContext context, String path) {
-        var appender = new RollingFileAppender<ILoggingEvent>();
+        var appender = new RollingFileAppender<ILoggingEvent>() {
+            @Override
+            public void openFile(String name) throws IOException {
+                LogFiles.createPrivate(Path.of(name));
+                super.openFile(name);
+            }
+        };
         appender.setContext(context);
         appender.setName(path);
         appender.setFile(path);
@@ -90,7 +99,7 @@ public final class ProcessLog implements AutoCloseable {
         trigger.setContext(context);
         trigger.setMaxFileSize(new FileSize(BYTES_MAX));
         trigger.start();
-        var encoder = new PatternLayoutEncoder();
+        var encoder = new TextLogEncoder();
         encoder.setContext(context);
         encoder.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg%n");
         encoder.start();

@@ -2,6 +2,7 @@ package io.moorage.cli.host;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.endpoints.logging.LogFiles;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -45,6 +46,7 @@ public final class Background {
         command.addAll(arguments);
         try {
             Files.createDirectories(log.getParent());
+            LogFiles.createPrivate(log);
             var builder = new ProcessBuilder(command);
             builder.environment().putAll(surroundings.environment());
             builder.environment().put("HOME", surroundings.home().toString());

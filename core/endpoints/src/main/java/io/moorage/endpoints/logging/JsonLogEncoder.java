@@ -16,7 +16,7 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        var message = String.valueOf(event.getFormattedMessage());
+        var message = LogRedaction.apply(String.valueOf(event.getFormattedMessage()), event.getThrowableProxy());
         var json = new JsonObject()
                 .put("time", event.getInstant().toString())
                 .put("level", event.getLevel().toString())
@@ -32,10 +32,13 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
         } else {
             event.getKeyValuePairs().stream()
                     .filter(pair -> !"".equals(pair.value))
-                    .forEach(pair -> fields.putIfAbsent(pair.key, String.valueOf(pair.value)));
+                    .forEach(pair -> fields.putIfAbsent(pair.key, LogRedaction.apply(String.valueOf(pair.value))));
         }
         if (event.getThrowableProxy() != null) {
-            json.put("exception", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            json.put(
+                    "exception",
+                    LogRedaction.apply(
+                            ThrowableProxyUtil.asString(event.getThrowableProxy()), event.getThrowableProxy()));
         }
         return (json.encode() + "\n").getBytes(StandardCharsets.UTF_8);
     }

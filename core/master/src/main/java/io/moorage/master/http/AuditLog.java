@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import io.moorage.endpoints.logging.LogRedaction;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.plugins.BoundedLog;
 import io.vertx.core.Future;
@@ -114,13 +115,13 @@ public final class AuditLog implements AutoCloseable {
                 .put("who", principal.orElse(address));
         principal.ifPresent(known -> line.put("from", address));
         line.put("method", context.request().method().name())
-                .put("path", context.request().path());
+                .put("path", LogRedaction.apply(String.valueOf(context.request().path())));
         if (context.get(ASKED) instanceof JsonObject asked && !asked.isEmpty()) {
             line.put("asked", asked);
         }
         line.put("status", status);
         if (context.get(MESSAGE) instanceof String message) {
-            line.put("message", message);
+            line.put("message", LogRedaction.apply(message));
         }
         return line.encode();
     }

@@ -1,6 +1,8 @@
 package io.moorage.master.http;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +18,20 @@ final class BrokenHandshakes {
         long last = told.get();
         long now = System.nanoTime();
         if (now - last >= APART_NANOS && told.compareAndSet(last, now)) {
-            LOG.info("A connection closed before its first request: {}", error.getMessage());
+            LOG.info("A connection closed before its first request: {}", describe(error));
         }
+    }
+
+    /** Only the JDK's handshake errors are quoted; a decoder's message contains the bytes that it received. */
+    private static String describe(Throwable error) {
+        for (var cause = error; cause != null; cause = cause.getCause()) {
+            if (cause instanceof NotSslRecordException) {
+                return "the client did not use TLS. Use https:// in its address.";
+            }
+            if (cause instanceof SSLHandshakeException) {
+                return String.valueOf(cause.getMessage());
+            }
+        }
+        return error.getClass().getSimpleName();
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins;
 
+import io.moorage.endpoints.logging.LogFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,7 @@ public final class BoundedLog implements AutoCloseable {
     }
 
     private OutputStream open() throws IOException {
+        LogFiles.createPrivate(file);
         return Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
