@@ -1,6 +1,8 @@
 package io.moorage.master.http;
 
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.identity.Action;
 import io.moorage.master.identity.Authority;
@@ -38,7 +40,8 @@ final class AccessRoute {
 
     /**
      * {@code {"principal", "rights": [...], "frameworks": [...], "sandboxes": [...]}}. The last two name frameworks by id: those whose tasks
-     * they may see and whose files they may read; either is absent where that is all.
+     * they may see and whose files they may read; either is absent where that is all. {@code "roles"} accompanies {@code "frameworks"}
+     * and lists the roles whose reservations and volumes they may see.
      */
     void handle(RoutingContext context) {
         if (!loop.published().leads()) {
@@ -51,6 +54,7 @@ final class AccessRoute {
         caller.principal().ifPresent(principal -> json.put("principal", principal));
         if (sight != Sight.ALL) {
             json.put("frameworks", ids(id -> sees(sight, id)));
+            json.put("roles", reservedRoles(sight));
         }
         if (sight != Sight.ALL || !authority.allSandboxes(caller)) {
             json.put("sandboxes", ids(id -> sees(sight, id) && authority.sandbox(caller, id)));
@@ -84,6 +88,22 @@ final class AccessRoute {
                 .framework(id)
                 .filter(known -> sight.framework(known.info()) && sight.tasks(known.info()))
                 .isPresent();
+    }
+
+    private JsonArray reservedRoles(Sight sight) {
+        var state = loop.published().state();
+        var resources = new ArrayList<Resources>();
+        state.agents().forEach(agent -> resources.add(agent.info().resources()));
+        state.decided().agents().values().forEach(agent -> resources.add(agent.converted()));
+        return new JsonArray(resources.stream()
+                .flatMap(some -> some.special().stream())
+                .flatMap(resource -> resource.kind().reservations().stream())
+                .map(reservation -> reservation.role())
+                .distinct()
+                .filter(sight::role)
+                .map(Role::value)
+                .sorted()
+                .toList());
     }
 
     private JsonArray ids(Predicate<FrameworkId> wanted) {

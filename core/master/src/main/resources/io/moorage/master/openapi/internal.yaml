@@ -197,7 +197,7 @@ components:
         certificate: {type: string}
         authority: {type: string}
     Access:
-      description: An absent list of framework IDs allows all.
+      description: An absent list of framework IDs or roles allows all.
       type: object
       required: [rights]
       properties:
@@ -205,3 +205,4 @@ components:
         rights: {type: array, items: {type: string}}
         frameworks: {type: array, items: {type: string}}
         sandboxes: {type: array, items: {type: string}}
+        roles: {type: array, items: {type: string}, description: The roles whose reservations and volumes are visible.}

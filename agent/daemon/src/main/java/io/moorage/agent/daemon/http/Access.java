@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon.http;
 
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -13,11 +14,16 @@ import java.util.stream.Collectors;
  *
  * @param frameworks whose tasks they may see; absent for all
  * @param sandboxes of whose tasks they may read the files; absent for all
+ * @param roles whose reservations and volumes they may see; absent for all
  * @param rights the paths that lists speak of, {@code log} and {@code log-level}; absent for all
  */
-record Access(Optional<Set<String>> frameworks, Optional<Set<String>> sandboxes, Optional<Set<String>> rights) {
+record Access(
+        Optional<Set<String>> frameworks,
+        Optional<Set<String>> sandboxes,
+        Optional<Set<String>> roles,
+        Optional<Set<String>> rights) {
     /** Where nobody is asked who they are. */
-    static final Access ALL = new Access(Optional.empty(), Optional.empty(), Optional.empty());
+    static final Access ALL = new Access(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final String KEY = "access";
 
@@ -26,6 +32,8 @@ record Access(Optional<Set<String>> frameworks, Optional<Set<String>> sandboxes,
         return new Access(
                 texts(json, "frameworks"),
                 texts(json, "sandboxes"),
+                // An older master does not list roles, so a caller with a partial view then sees no reservations.
+                texts(json, "roles").or(() -> json.containsKey("frameworks") ? none() : Optional.empty()),
                 Optional.of(texts(json, "rights").orElse(Set.of())));
     }
 
@@ -36,7 +44,7 @@ record Access(Optional<Set<String>> frameworks, Optional<Set<String>> sandboxes,
 
     /** That of whoever sent the request; there is none before the gate. */
     static Access of(RoutingContext context) {
-        return context.get(KEY) instanceof Access access ? access : new Access(none(), none(), none());
+        return context.get(KEY) instanceof Access access ? access : new Access(none(), none(), none(), none());
     }
 
     private static Optional<Set<String>> none() {
@@ -58,6 +66,18 @@ record Access(Optional<Set<String>> frameworks, Optional<Set<String>> sandboxes,
     /** Whether they may read the files of its tasks. */
     boolean reads(FrameworkId id) {
         return sandboxes.isEmpty() || sandboxes.get().contains(id.value());
+    }
+
+    /** Returns the resources without those reserved to a hidden role, as the master shows them. */
+    Resources visible(Resources resources) {
+        return roles.map(shown -> resources.filter(kind -> kind.reservations().stream()
+                        .allMatch(owner -> shown.contains(owner.role().value()))))
+                .orElse(resources);
+    }
+
+    /** The flags name static reservations. */
+    boolean seesFlags() {
+        return seesAll() || may("/flags");
     }
 
     boolean may(String right) {

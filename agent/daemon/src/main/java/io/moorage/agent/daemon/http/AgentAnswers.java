@@ -33,10 +33,12 @@ final class AgentAnswers {
 
     private final ThisAgent agent;
     private final Containers containers;
+    private final Access access;
 
-    AgentAnswers(ThisAgent agent, Containers containers) {
+    AgentAnswers(ThisAgent agent, Containers containers, Access access) {
         this.agent = agent;
         this.containers = containers;
+        this.access = access;
     }
 
     static boolean has(String call) {
@@ -222,8 +224,9 @@ final class AgentAnswers {
 
     private Message agent() {
         var image = agent.image().get();
+        var info = agent.info();
         return builder("agent.Response.GetAgent")
-                .set("agent_info", AgentMessages.info(image.agentId(), agent.info()))
+                .set("agent_info", AgentMessages.info(image.agentId(), info.with(access.visible(info.resources()))))
                 .set("drain_config", image.drain().map(AgentMessages::drain))
                 .build();
     }

@@ -72,9 +72,9 @@ public final class AgentRoutes {
 
     /** What the agent tells somebody. */
     private record Views(AgentAnswers answers, ClassicPages pages) {
-        static Views of(ThisAgent agent, HostView host) {
+        static Views of(ThisAgent agent, HostView host, Access access) {
             var containers = new Containers(agent, host.usage());
-            return new Views(new AgentAnswers(agent, containers), new ClassicPages(agent, containers));
+            return new Views(new AgentAnswers(agent, containers, access), new ClassicPages(agent, containers, access));
         }
     }
 
@@ -89,7 +89,7 @@ public final class AgentRoutes {
         this.host = host;
         this.gate = gate;
         this.containerCalls = containerCalls;
-        this.all = Views.of(agent, host);
+        this.all = Views.of(agent, host, Access.ALL);
         this.log = new LogPlace("slave", host.log().file());
         this.sandboxes = new Sandboxes(agent, log);
         this.process = new ProcessCalls(workers, "agent", sandboxes, host.log(), new Facts(agent));
@@ -195,7 +195,7 @@ public final class AgentRoutes {
 
     private Views views(RoutingContext context) {
         var access = Access.of(context);
-        return access.seesAll() ? all : Views.of(agent.showing(access::sees), host);
+        return access.seesAll() ? all : Views.of(agent.showing(access::sees), host, access);
     }
 
     private void page(Router router, String path, Writer writer) {

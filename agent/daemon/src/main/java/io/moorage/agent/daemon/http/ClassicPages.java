@@ -22,10 +22,12 @@ import java.util.TreeMap;
 final class ClassicPages {
     private final ThisAgent agent;
     private final Containers containers;
+    private final Access access;
 
-    ClassicPages(ThisAgent agent, Containers containers) {
+    ClassicPages(ThisAgent agent, Containers containers, Access access) {
         this.agent = agent;
         this.containers = containers;
+        this.access = access;
     }
 
     void version(ClassicJson out, Page page) throws IOException {
@@ -55,7 +57,7 @@ final class ClassicPages {
     void state(ClassicJson out, Page page) throws IOException {
         var image = agent.image().get();
         var info = agent.info();
-        var total = info.resources().withConverted(image.converted());
+        var total = access.visible(info.resources().withConverted(image.converted()));
         out.object(() -> {
             BuildInfo.CURRENT.write(out);
             out.time("start_time", agent.started())
@@ -69,7 +71,7 @@ final class ClassicPages {
             if (image.drain().isPresent()) {
                 out.message("drain_config", AgentMessages.drain(image.drain().get()));
             }
-            resources(out, total, image);
+            resources(out, total, access.visible(image.used()));
             out.list("resource_providers", List.of(), nothing -> {})
                     .values("attributes", info.attributes())
                     .text("master_hostname", agent.master());
@@ -77,12 +79,14 @@ final class ClassicPages {
             if (logs != null) {
                 out.text("log_dir", logs);
             }
-            flags(out);
+            if (access.seesFlags()) {
+                flags(out);
+            }
             frameworks(out, image, page);
         });
     }
 
-    private static void resources(ClassicJson out, Resources total, AgentImage image) throws IOException {
+    private static void resources(ClassicJson out, Resources total, Resources used) throws IOException {
         out.resources("resources", total)
                 .object("reserved_resources", () -> byRole(out, total))
                 .resources("unreserved_resources", total.unreserved())
@@ -98,8 +102,8 @@ final class ClassicPages {
                         "unreserved_resources_full",
                         ResourceMessages.shown(total.unreserved(), Optional.empty()),
                         out::message)
-                .object("reserved_resources_allocated", () -> byRole(out, image.used()))
-                .resources("unreserved_resources_allocated", image.used().unreserved());
+                .object("reserved_resources_allocated", () -> byRole(out, used))
+                .resources("unreserved_resources_allocated", used.unreserved());
     }
 
     private static void byRole(ClassicJson out, Resources some) throws IOException {
