@@ -41,7 +41,8 @@ record DryRunRoute(ServiceEngine engine) {
                 json.set("after", AppWriter.write(ok.value()));
                 var retained = json.putArray("retained");
                 if (partial && current.isPresent()) {
-                    RetainedFields.of(ok.value(), (ObjectNode) body).forEach(retained::add);
+                    RetainedFields.of(ok.value(), (ObjectNode) body, turn.caller())
+                            .forEach(retained::add);
                 }
                 yield Answer.json(200, json);
             }

@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
@@ -18,8 +19,8 @@ public final class RetainedFields {
 
     private RetainedFields() {}
 
-    /** Returns the top-level fields of the updated app that are neither in the update nor at their default. */
-    public static List<String> of(AppDefinition updated, ObjectNode update) {
+    /** Returns the top-level fields of the updated app that are neither in the update nor at the caller's default. */
+    public static List<String> of(AppDefinition updated, ObjectNode update, Requester caller) {
         var given = DeprecatedForms.rewrite(update, new Problems(Dialect.MARATHON));
         var fields = AppWriter.write(updated);
         if (updated.resident()) {
@@ -30,6 +31,13 @@ public final class RetainedFields {
                             || field.getValue()
                                     .toString()
                                     .equals(defaults.path(field.getKey()).toString()));
+        }
+        var role = updated.roles().role();
+        if (caller.confined()) {
+            fields.remove("role"); // A tenant's app keeps its role even when it is replaced.
+        }
+        if (updated.spec().user().equals(caller.defaultUser(role))) {
+            fields.remove("user");
         }
         if (!updated.networking().requirePorts()) {
             // An assigned service port is not a setting.
