@@ -120,6 +120,10 @@ final class AgentOptions {
     @Mixin
     private ExecutorOptions executors = new ExecutorOptions();
 
+    Optional<String> ip() {
+        return ip;
+    }
+
     AgentFlags flags(
             MasterAddress http,
             boolean insecureListen,

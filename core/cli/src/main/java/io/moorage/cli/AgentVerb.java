@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -154,7 +155,9 @@ final class AgentVerb extends HostVerb {
                         token.orElseThrow(() -> FailedException.usage(
                                 "Invalid arguments for 'moor agent join'.",
                                 "A join token is required. Run 'moor cluster token' on a master host to get one.",
-                                "moor agent join TOKEN")))
+                                "moor agent join TOKEN")),
+                        Stream.concat(Stream.of(address(http).host()), options.ip().stream())
+                                .toList())
                 : certificate.masters();
         var all = masters.map(said -> MasterAddress.parseAll(said, "--master")).orElse(joined);
         if (all.isEmpty()) {

@@ -15,12 +15,17 @@ abstract class AskingVerb extends Verb {
             description = "master address (default: MOOR_MASTER, or the most recent 'moor up')")
     private Optional<String> master = Optional.empty();
 
+    private Optional<MasterClient> found = Optional.empty();
+
     AskingVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     MasterClient master() {
-        return MasterSearch.find(master, surroundings());
+        var client = found.orElseGet(() -> MasterSearch.find(master, surroundings()));
+        // Only a TLS cluster's client can move to another master, and finding it costs a handshake.
+        found = Optional.of(client).filter(any -> client.cluster().isPresent());
+        return client;
     }
 
     List<MasterClient> allMasters() {

@@ -102,9 +102,14 @@ final class ClusterVerb extends Verb {
         }
         say("Wrote the cluster secret to '%s'. Anyone who can read it has full access to the cluster."
                 .formatted(secretFile()));
-        say("On this host:      moor master --http ADDRESS:5050 --cluster-secret %s".formatted(secretFile()));
-        say("Then:              moor cluster token --master ADDRESS:5050");
-        say("On another host:   moor agent join TOKEN");
+        var secretFlag = file.isPresent() ? " --secret " + secretFile() : "";
+        say("Next steps, where ADDRESS is this host's IP address (see docs/cluster-hosts.md):");
+        say("  Start a master:      moor master --http ADDRESS:5050 --cluster-secret %s".formatted(secretFile()));
+        say("  In another shell:    export MOOR_MASTER=https://ADDRESS:5050");
+        say("  Sign in:             moor token create admin --ttl 30d --save" + secretFlag);
+        say("  Get a join token:    moor cluster token --master ADDRESS:5050"
+                + secretFlag.replaceFirst("--secret", "--cluster-secret"));
+        say("  On an agent's host:  moor agent join TOKEN --ip AGENT_ADDRESS");
         return ExitCode.OK;
     }
 

@@ -10,6 +10,7 @@ import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.Sorters;
 import io.moorage.engine.Sorters.Sorter;
+import io.moorage.master.MasterConfig;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.http.HttpConfig.Shown;
 import io.moorage.master.outbound.AllowedDestination;
@@ -143,6 +144,13 @@ final class MasterOptions {
     @Mixin
     private TlsOptions tls = new TlsOptions();
 
+    @Option(
+            names = "--grid-port",
+            paramLabel = "PORT",
+            description =
+                    "loopback port of the grid; if it is taken, the next free one is used (default: ${DEFAULT-VALUE})")
+    private int gridPort = MasterConfig.GRID_PORT;
+
     /** As Mesos' flags name them. */
     private enum Order {
         drf(Sorter.DRF),
@@ -159,6 +167,12 @@ final class MasterOptions {
             boolean insecureListen, Optional<FaultDomain> domain, Map<PluginId, Map<String, String>> pluginSettings) {
         var address = MasterAddress.parse(http, "--http");
         var asking = identity.config();
+        if (gridPort < 1 || gridPort > 65_535) {
+            throw FailedException.usage(
+                    "Invalid value for --grid-port: %d.".formatted(gridPort),
+                    "Expected a port from 1 to 65535.",
+                    "Example: --grid-port " + MasterConfig.GRID_PORT);
+        }
         try {
             return new MasterFlags(
                     new HttpConfig(
@@ -185,6 +199,7 @@ final class MasterOptions {
                     Optional.of(allocator).filter(name -> !name.equals("drf")).map(ChosenAllocator::parse),
                     prices.map(Prices::parse),
                     asking,
+                    gridPort,
                     List.of(),
                     false);
         } catch (IllegalArgumentException malformed) {

@@ -6,6 +6,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
@@ -73,6 +74,7 @@ final class MastersVerb extends AskingVerb {
         }
         for (var target : targets) {
             masters = change(client, target);
+            MasterSearch.rememberMembers(client, surroundings());
         }
         print(masters);
         return ExitCode.OK;

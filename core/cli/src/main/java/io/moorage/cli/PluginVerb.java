@@ -122,12 +122,7 @@ final class PluginVerb extends AskingVerb {
                         outOfProcess || inProcess ? Optional.of(outOfProcess) : Optional.empty()));
             case HOST ->
                 HostedPlugin.serve(
-                        surroundings(),
-                        Path.of(what("a zip file", "FILE")),
-                        master().address(),
-                        trusted,
-                        set,
-                        this::sayAndTell);
+                        surroundings(), Path.of(what("a zip file", "FILE")), master(), trusted, set, this::sayAndTell);
             case NEW -> create();
         }
         return ExitCode.OK;

@@ -3,12 +3,16 @@ package io.moorage.cli;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.LearnedMasters;
 import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.Stopping;
 import io.moorage.discovery.proxy.ProxyConfig;
 import io.moorage.discovery.proxy.ServiceProxy;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -20,12 +24,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "proxy",
         description = "Run a load balancer for services: TCP by service port, HTTP by host name.",
-        footer = {"", "Give an app a host name with the label HAPROXY_0_VHOST. List all masters in --master."})
+        footer = {
+            "",
+            "Give an app a host name with the label HAPROXY_0_VHOST. The proxy learns the other masters by itself."
+        })
 final class ProxyVerb extends AskingVerb {
     /** The service framework waits no longer than this. */
     private static final int DRAIN_SECONDS_MAX = 300;
 
     private static final int PORT_MAX = 65_535;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     @Option(
             names = "--http",
@@ -69,13 +78,12 @@ final class ProxyVerb extends AskingVerb {
                 portRange(),
                 groups,
                 HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX));
-        var clients = allMasters();
         var names = dns.listen(this);
-        var proxy = start(config, new RotatingMasters(() -> clients));
+        var proxy = start(config);
         var url = "http://%s:%d".formatted(address.host(), proxy.httpPort());
         var json = Json.object().put("url", url);
         names.ifPresent(server -> {
-            server.follow(new RotatingMasters(() -> clients));
+            server.follow(masters());
             json.put("dnsPort", server.port());
         });
         answerLine(json);
@@ -84,16 +92,34 @@ final class ProxyVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private ServiceProxy start(ProxyConfig config, RotatingMasters masters) {
-        try {
-            return ServiceProxy.start(config, masters);
-        } catch (IOException e) {
-            throw e.getCause() instanceof FailedException unreachable
-                    ? unreachable
-                    : FailedException.refused(
-                            "Cannot start the proxy on %s.".formatted(http),
-                            String.valueOf(e.getMessage()),
-                            "Fix the error above and retry.");
+    private RotatingMasters masters() {
+        return RotatingMasters.following(new LearnedMasters(allMasters(), surroundings()));
+    }
+
+    /** Waits for masters that are starting, slow or electing a leader. */
+    private ServiceProxy start(ProxyConfig config) throws InterruptedException {
+        long began = System.nanoTime();
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return ServiceProxy.start(config, masters());
+            } catch (IOException e) {
+                boolean temporary = e instanceof RotatingMasters.UnavailableException
+                        || (e.getCause() instanceof FailedException failed
+                                && (failed.getCause() instanceof SocketTimeoutException
+                                        || failed.getCause() instanceof ConnectException));
+                if (!temporary || System.nanoTime() - began > START_TIMEOUT.toNanos()) {
+                    throw e.getCause() instanceof FailedException unreachable
+                            ? unreachable
+                            : FailedException.refused(
+                                    "Cannot start the proxy on %s.".formatted(http),
+                                    String.valueOf(e.getMessage()),
+                                    "Fix the error above and retry.");
+                }
+                if (attempt == 0) {
+                    warn("%s Retrying for %d s.".formatted(e.getMessage(), START_TIMEOUT.toSeconds()));
+                }
+                Thread.sleep(RETRY_INTERVAL);
+            }
         }
     }
 

@@ -7,9 +7,13 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.host.OwnerToken;
 import io.moorage.cli.text.Table;
+import io.moorage.trust.Authority;
+import io.moorage.trust.Certificates;
+import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +33,7 @@ import picocli.CommandLine.Parameters;
             "list                                                   list valid tokens, without their secrets",
             "revoke ID|NAME                                         immediately revoke one token, or all tokens of NAME",
             "",
-            "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in "
-                    + "~/.moor/tokens for the master.",
+            "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in " + "~/.moor/tokens.",
             "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
         })
 final class TokenVerb extends AskingVerb {
@@ -66,7 +69,7 @@ final class TokenVerb extends AskingVerb {
     @Option(names = "--read-only", description = "restrict the token to read-only requests")
     private boolean readOnly;
 
-    @Option(names = "--save", description = "save the token in ~/.moor/tokens for this master instead of printing it")
+    @Option(names = "--save", description = "save the token in ~/.moor/tokens for this cluster instead of printing it")
     private boolean save;
 
     @Option(
@@ -110,7 +113,17 @@ final class TokenVerb extends AskingVerb {
     /** Where 'moor cluster init' puts the secret of masters that speak https. */
     private Optional<Path> ofCluster(MasterClient master) {
         return Optional.of(surroundings().moorHome().resolve("cluster.secret"))
-                .filter(file -> master.address().secure() && Files.isReadable(file));
+                .filter(file -> master.address().secure() && Files.isReadable(file))
+                .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)));
+    }
+
+    private static boolean isSecretOf(String cluster, Path file) {
+        try {
+            return cluster.equals(Certificates.fingerprint(
+                    Authority.of(ClusterSecret.read(file)).certificate()));
+        } catch (IOException unusable) {
+            return true; // The attempt to use it reports the error.
+        }
     }
 
     private ExitCode create() {
@@ -125,12 +138,14 @@ final class TokenVerb extends AskingVerb {
                 .orFail("Cannot create the token.", "Run 'moor help token' for usage.");
         var token = answer.json().path("token").asText();
         if (save) {
-            var file = Credential.save(master().address(), token, surroundings());
+            var master = master().bearing(token);
+            var file = Credential.save(master, token, surroundings());
+            MasterSearch.rememberMembers(master, surroundings());
             say("Saved the token for '%s' in '%s'. moor will use it for %s until %s."
                     .formatted(
                             principal,
                             file,
-                            master().address(),
+                            master.cluster().isPresent() ? "all masters of this cluster" : master.address(),
                             answer.json().path("expiresAt").asText()));
             return ExitCode.OK;
         }

@@ -15,6 +15,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -50,7 +51,12 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
 
     /** Whether clients that know nothing of roles take it for that address. */
     public boolean names(String address) {
-        return Certificates.addresses(certificate).contains(address);
+        return addresses().contains(address);
+    }
+
+    /** Returns the IP addresses that the certificate covers. */
+    public List<String> addresses() {
+        return Certificates.addresses(certificate);
     }
 
     /** Returns whether the certificate has the authority key identifier, which strict clients require. */

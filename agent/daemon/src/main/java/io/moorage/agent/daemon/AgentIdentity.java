@@ -38,8 +38,8 @@ final class AgentIdentity {
     private final Vertx vertx;
     private final Path file;
     private final InstantSource clock;
-    private final HttpClient client;
     private final AtomicBoolean asking = new AtomicBoolean();
+    private volatile HttpClient client;
     private volatile Identity present;
     /** Cleared by any renewal, because an older master would issue another certificate without key identifiers. */
     private volatile boolean outdated;
@@ -56,9 +56,12 @@ final class AgentIdentity {
                     "The agent certificate expired at %s because the agent was offline too long to renew it. Rejoin with a new token: 'moor agent join TOKEN'."
                             .formatted(present.expires()));
         }
-        var options = new HttpClientOptions().setVerifyHost(false).setConnectTimeout(5_000);
-        secure(options);
-        client = vertx.createHttpClient(options);
+        client = client(new HttpClientOptions());
+    }
+
+    private HttpClient client(HttpClientOptions options) {
+        secure(options.setVerifyHost(false).setConnectTimeout(5_000));
+        return vertx.createHttpClient(options);
     }
 
     /** From then on the client takes masters of this cluster, by whatever name, and shows them this agent's certificate. */
@@ -80,9 +83,16 @@ final class AgentIdentity {
     KeyCertOptions keysFor(String host) throws IOException {
         if (!present.names(host)) {
             throw new IOException(
-                    "Cannot listen on %s: the agent certificate does not cover that address. It covers the address the agent joined from, unless that address belongs to a master. Listen on the covered address or on loopback."
-                            .formatted(host));
+                    "Cannot listen on %s: the agent certificate covers %s. It covers the address that the master saw the agent join from, unless that is the master's own. Listen on a covered address or on loopback, or join with this --http and an empty data directory."
+                            .formatted(
+                                    host,
+                                    present.addresses().isEmpty()
+                                            ? "no address"
+                                            : "only " + String.join(", ", present.addresses())));
         }
+        // The next certificate covers the address that its request comes from.
+        client.close();
+        client = client(new HttpClientOptions().setLocalAddress(host));
         return KeyCertOptions.wrap(new IdentityKeys(() -> present));
     }
 

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 /** What a master answered. */
 public record Answer(String request, int status, JsonNode json, String text) {
     private static final int ERROR_MIN = 400;
+    private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int LOCKED = 423;
@@ -32,6 +33,12 @@ public record Answer(String request, int status, JsonNode json, String text) {
         if (ok()) {
             return this;
         }
+        if (status == UNAUTHORIZED) {
+            throw FailedException.refused(
+                    "Cannot authenticate to the master.",
+                    "Authentication required: no token was sent, or it has expired, was revoked or is for another cluster.",
+                    "On a master's host, run 'moor token create NAME --save'. Elsewhere, set MOOR_TOKEN to a token from an operator.");
+        }
         if (unavailable()) {
             throw new FailedException(
                     ExitCode.UNREACHABLE,
@@ -44,6 +51,12 @@ public record Answer(String request, int status, JsonNode json, String text) {
 
     /** Why, in the master's words. */
     public String reason() {
+        var locking = json.path("deployments").findValuesAsText("id");
+        if (conflict() && !locking.isEmpty()) {
+            // Marathon's message names a query parameter and a placeholder.
+            return "The app is locked by deployment '%s', which is still in progress. --force overrides it."
+                    .formatted(String.join("', '", locking));
+        }
         String message = json.path("message").asText(json.path("error").asText(""));
         String details = json.path("details").isTextual()
                 ? json.path("details").asText()

@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -18,18 +19,41 @@ public final class Authorities {
     private static final int NAME_LENGTH = 16;
 
     private final Surroundings surroundings;
+    private final Optional<String> pinned;
     private Optional<SSLSocketFactory> sockets = Optional.empty();
 
     public Authorities(Surroundings surroundings) {
+        this(surroundings, Optional.empty());
+    }
+
+    private Authorities(Surroundings surroundings, Optional<String> pinned) {
         this.surroundings = surroundings;
+        this.pinned = pinned;
+    }
+
+    /** Returns trust in the one CA with this fingerprint. */
+    Authorities only(String fingerprint) {
+        return new Authorities(surroundings, Optional.of(fingerprint));
+    }
+
+    Optional<String> pinned() {
+        return pinned;
+    }
+
+    void configure(HttpsURLConnection connection) {
+        sockets().ifPresent(factory -> {
+            connection.setSSLSocketFactory(factory);
+            // The certificate identifies a master by its role, not by its host name.
+            connection.setHostnameVerifier((name, session) -> true);
+        });
     }
 
     /** For connections to masters; absent if no authority is known, and then those of the Java runtime count. */
     Optional<SSLContext> context() {
         var known = fingerprints();
-        return known.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
+        boolean none = known.isEmpty() && pinned.isEmpty();
+        pinned.ifPresent(only -> known.retainAll(Set.of(only)));
+        return none ? Optional.empty() : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
     }
 
     /** Returns the same factory each time, because connections are reused only within one factory. */

@@ -15,31 +15,74 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The token that moor sends to a master: {@code MOOR_TOKEN}, else what {@code ~/.moor/tokens} has for its address, one
- * {@code HOST:PORT TOKEN} a line. A token is never sent to a master that it was not saved for.
+ * The token that moor sends to a master: {@code MOOR_TOKEN}, else one from {@code ~/.moor/tokens}. A line there is
+ * {@code HOST:PORT TOKEN} for one address, or {@code cluster:FINGERPRINT TOKEN} for every master that proves that CA. A
+ * token that has a cluster's line is never sent to a server without that proof.
  */
 public final class Credential {
     private static final String VARIABLE = "MOOR_TOKEN";
+    private static final String CLUSTER = "cluster:";
     private static final Set<PosixFilePermission> OWNER_ALONE =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
     private Credential() {}
 
+    /** Returns the token for a master whose cluster is not known. */
     public static Optional<String> of(MasterAddress master, Surroundings surroundings) {
-        var said = surroundings.variable(VARIABLE).map(String::strip);
-        return said.isPresent()
-                ? said
-                : lines(surroundings).stream()
-                        .filter(line -> line.startsWith(master + " "))
-                        .map(line -> line.split(" ", -1)[1])
-                        .findFirst();
+        return surroundings.variable(VARIABLE).map(String::strip).or(() -> ofAddress(master, lines(surroundings)));
     }
 
-    /** Remembers it for that master in place of the one before. */
-    public static Path save(MasterAddress master, String token, Surroundings surroundings) {
+    /**
+     * Returns the token for the masters of a TLS cluster. The first token that was saved for one address only, by hand or
+     * by an older version, becomes the cluster's.
+     *
+     * @param proved whether the master has just proved to be of the cluster
+     */
+    static Optional<String> ofCluster(String cluster, MasterAddress master, boolean proved, Surroundings surroundings) {
+        var variable = surroundings.variable(VARIABLE).map(String::strip);
+        if (variable.isPresent()) {
+            return variable;
+        }
         var lines = new ArrayList<>(lines(surroundings));
-        lines.removeIf(line -> line.startsWith(master + " "));
-        lines.add(master + " " + token);
+        var saved = value(CLUSTER + cluster, lines);
+        var own = ofAddress(master, lines).filter(token -> proved);
+        if (saved.isEmpty() && own.isPresent() && Files.isWritable(surroundings.moorHome())) {
+            lines.add(CLUSTER + cluster + " " + own.get());
+            write(lines, surroundings);
+        }
+        return own.or(() -> saved);
+    }
+
+    private static Optional<String> ofAddress(MasterAddress master, List<String> lines) {
+        return value(master.toString(), lines)
+                .filter(token -> lines.stream()
+                        .noneMatch(line -> line.startsWith(CLUSTER) && line.split(" ", -1)[1].equals(token)));
+    }
+
+    private static Optional<String> value(String key, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(key + " "))
+                .map(line -> line.split(" ", -1)[1])
+                .findFirst();
+    }
+
+    /** Saves the token for the master's cluster or, without TLS, for its address. It replaces earlier ones. */
+    public static Path save(MasterClient master, String token, Surroundings surroundings) {
+        // Older versions read only the line of the address.
+        var keys = new ArrayList<>(List.of(master.address().toString()));
+        var lines = new ArrayList<>(lines(surroundings));
+        master.cluster().ifPresent(cluster -> {
+            keys.add(CLUSTER + cluster);
+            value(CLUSTER + cluster, lines).ifPresent(old -> lines.removeIf(line -> line.endsWith(" " + old)));
+        });
+        for (var key : keys) {
+            lines.removeIf(line -> line.startsWith(key + " "));
+            lines.add(key + " " + token);
+        }
+        return write(lines, surroundings);
+    }
+
+    private static Path write(List<String> lines, Surroundings surroundings) {
         var file = file(surroundings);
         try {
             Files.createDirectories(surroundings.moorHome());

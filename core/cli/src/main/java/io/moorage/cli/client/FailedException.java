@@ -1,5 +1,7 @@
 package io.moorage.cli.client;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Ends a verb: what was asked, why not, what to do. Thrown, not returned, because every verb ends at its first one and
  * nothing is left to decide on the way up.
@@ -12,7 +14,11 @@ public final class FailedException extends RuntimeException {
     private final String remedy;
 
     public FailedException(ExitCode exitCode, String what, String why, String remedy) {
-        super(what, null, false, false);
+        this(exitCode, what, why, remedy, null);
+    }
+
+    FailedException(ExitCode exitCode, String what, String why, String remedy, @Nullable Throwable cause) {
+        super(what, cause, false, false);
         this.exitCode = exitCode;
         this.why = why;
         this.remedy = remedy;

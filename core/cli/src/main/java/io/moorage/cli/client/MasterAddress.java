@@ -1,7 +1,10 @@
 package io.moorage.cli.client;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Where a master listens.
@@ -64,6 +67,26 @@ public record MasterAddress(String host, int port, boolean secure) {
                 "Expected HOST:PORT with a port from 0 to %d, prefixed with https:// if the master uses a cluster secret."
                         .formatted(PORT_MAX),
                 "Example: 127.0.0.1:%d".formatted(DEFAULT_PORT));
+    }
+
+    /** Whether the text is a well-formed {@code HOST:PORT}. */
+    static boolean isAuthority(String text) {
+        return text.matches("([A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9a-fA-F:.]+]):[0-9]{1,5}")
+                && Integer.parseInt(text.substring(text.lastIndexOf(':') + 1)) <= PORT_MAX;
+    }
+
+    MasterAddress withTls() {
+        return new MasterAddress(host, port, true);
+    }
+
+    /** Whether connections to the address stay on this host. */
+    boolean isLocal() {
+        try {
+            return Stream.of(InetAddress.getAllByName(host))
+                    .allMatch(address -> address.isLoopbackAddress() || address.isAnyLocalAddress());
+        } catch (UnknownHostException unknown) {
+            return false;
+        }
     }
 
     public String url() {

@@ -13,11 +13,12 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLException;
 
 /**
  * Requests to one master. It uses the JDK's old HttpURLConnection: its first request takes 45-110 ms of a verb's time, the
@@ -28,10 +29,15 @@ public final class MasterClient {
     private static final int READ_MILLIS_MAX = 30_000;
     private static final int DOWNLOAD_MILLIS_MAX = 300_000;
 
-    private final MasterAddress address;
     private final String from;
     private final Optional<String> token;
     private final Optional<Authorities> authorities;
+    /** The masters to use in turn; the next one is used after a connection fails. */
+    private final List<MasterAddress> addresses;
+    /** Whether the user gave the address without {@code http://} or {@code https://}. */
+    private final boolean bare;
+
+    private final AtomicInteger failures = new AtomicInteger();
 
     /** @param from what named the address, for the message when nothing answers there */
     public MasterClient(MasterAddress address, String from) {
@@ -40,15 +46,20 @@ public final class MasterClient {
 
     /** @param token by which it says who it is; sent in a header, and to nobody else */
     public MasterClient(MasterAddress address, String from, Optional<String> token) {
-        this(address, from, token, Optional.empty());
+        this(List.of(address), from, token, Optional.empty(), false);
     }
 
     private MasterClient(
-            MasterAddress address, String from, Optional<String> token, Optional<Authorities> authorities) {
-        this.address = address;
+            List<MasterAddress> addresses,
+            String from,
+            Optional<String> token,
+            Optional<Authorities> authorities,
+            boolean bare) {
+        this.addresses = addresses;
         this.from = from;
         this.token = token;
         this.authorities = authorities;
+        this.bare = bare;
         // A request that changes something is never sent twice behind our back.
         System.setProperty("sun.net.http.retryPost", "false");
         if (address.secure()) {
@@ -58,16 +69,51 @@ public final class MasterClient {
 
     /** One that says in another way who it is. */
     public MasterClient bearing(String other) {
-        return new MasterClient(address, from, Optional.of(other), authorities);
+        return bearing(Optional.of(other));
+    }
+
+    MasterClient bearing(Optional<String> other) {
+        return new MasterClient(addresses, from, other, authorities, bare);
     }
 
     /** One that over https believes masters of these clusters. */
     public MasterClient believing(Authorities known) {
-        return new MasterClient(address, from, token, Optional.of(known));
+        return new MasterClient(addresses, from, token, Optional.of(known), bare);
+    }
+
+    /** Returns a client that uses TLS whenever it would send a token to another host. */
+    MasterClient withoutScheme() {
+        return new MasterClient(addresses, from, token, authorities, true);
+    }
+
+    MasterClient failingOverTo(List<MasterAddress> all) {
+        return new MasterClient(all, from, token, authorities, bare);
+    }
+
+    /** Returns a client of another master, with the same scheme, token and trust. */
+    MasterClient at(MasterAddress other) {
+        return failingOverTo(List.of(address().secure() ? other.withTls() : other));
     }
 
     public MasterAddress address() {
-        return address;
+        return assumesTls() ? given().withTls() : given();
+    }
+
+    public Optional<String> token() {
+        return token;
+    }
+
+    /** Returns the fingerprint of the only CA that this client accepts, if it is restricted to one. */
+    public Optional<String> cluster() {
+        return authorities.flatMap(Authorities::pinned);
+    }
+
+    private MasterAddress given() {
+        return addresses.get(Math.floorMod(failures.get(), addresses.size()));
+    }
+
+    private boolean assumesTls() {
+        return bare && token.isPresent() && !given().isLocal();
     }
 
     public Answer get(String path) {
@@ -167,14 +213,14 @@ public final class MasterClient {
     public WebSocket webSocket(String path, WebSocket.Listener listener) {
         var client = HttpClient.newBuilder();
         authorities
-                .filter(known -> address.secure())
+                .filter(known -> address().secure())
                 .flatMap(Authorities::context)
                 .ifPresent(client::sslContext);
         try {
             return client.build()
                     .newWebSocketBuilder()
                     .connectTimeout(Duration.ofMillis(READ_MILLIS_MAX))
-                    .buildAsync(URI.create(address.url().replaceFirst("^http", "ws") + path), listener)
+                    .buildAsync(URI.create(address().url().replaceFirst("^http", "ws") + path), listener)
                     .join();
         } catch (CompletionException e) {
             throw unreachable(new IOException(e.getMessage(), e));
@@ -240,10 +286,10 @@ public final class MasterClient {
 
     private HttpURLConnection open(String method, String path, int readMillisMax) {
         try {
-            var connection =
-                    (HttpURLConnection) URI.create(address.url() + path).toURL().openConnection();
-            if (address.secure()) {
-                believe((HttpsURLConnection) connection);
+            var connection = (HttpURLConnection)
+                    URI.create(address().url() + path).toURL().openConnection();
+            if (connection instanceof HttpsURLConnection tls) {
+                authorities.ifPresent(known -> known.configure(tls));
             }
             connection.setRequestMethod(method);
             connection.setConnectTimeout(CONNECT_MILLIS_MAX);
@@ -257,43 +303,9 @@ public final class MasterClient {
         }
     }
 
-    private void believe(HttpsURLConnection connection) {
-        authorities.flatMap(Authorities::sockets).ifPresent(sockets -> {
-            connection.setSSLSocketFactory(sockets);
-            // The certificate says that it is a master; by which name it is reached says nothing.
-            connection.setHostnameVerifier((name, session) -> true);
-        });
-    }
-
     private FailedException unreachable(IOException broken) {
-        String why = switch (broken) {
-            case java.net.ConnectException refused -> "Nothing is listening on %s (from %s).".formatted(address, from);
-            case java.net.UnknownHostException unknown ->
-                "Unknown host '%s' (from %s).".formatted(address.host(), from);
-            case java.net.SocketTimeoutException slow ->
-                "%s (from %s) did not respond within %d s."
-                        .formatted(
-                                address,
-                                from,
-                                Duration.ofMillis(READ_MILLIS_MAX).toSeconds());
-            case SSLException unbelievable ->
-                "Cannot establish a trusted connection to %s (from %s): %s. Run 'moor cluster authority' on that host and save the certificate in ~/.moor/authorities."
-                        .formatted(address, from, unbelievable.getMessage());
-            default ->
-                "The connection to %s (from %s) failed: %s.%s"
-                        .formatted(
-                                address,
-                                from,
-                                broken.getMessage(),
-                                address.secure()
-                                        ? ""
-                                        : " If the master uses a cluster secret, connect to https://%s."
-                                                .formatted(address.authority()));
-        };
-        return new FailedException(
-                ExitCode.UNREACHABLE,
-                "Cannot reach a master.",
-                why,
-                "Start one with 'moor up', or specify another with --master HOST:PORT or MOOR_MASTER.");
+        var error = new ConnectionError(address(), from, assumesTls()).of(broken);
+        failures.incrementAndGet();
+        return error;
     }
 }

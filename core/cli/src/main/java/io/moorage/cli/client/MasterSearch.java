@@ -1,5 +1,7 @@
 package io.moorage.cli.client;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -7,14 +9,26 @@ import java.util.stream.Stream;
 /** Finds the master that a verb speaks to: {@code --master}, {@code MOOR_MASTER}, else the last {@code up}. */
 public final class MasterSearch {
     private static final String VARIABLE = "MOOR_MASTER";
+    /** Short, because a standby forwards the request and the leader may be gone. */
+    private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(2);
 
     private MasterSearch() {}
 
+    /** Returns a client of a master that responds. In a TLS cluster, it moves to the next master after a failure. */
     public static MasterClient find(Optional<String> option, Surroundings surroundings) {
-        return firstAnswering(all(option, surroundings));
+        var clients = all(option, surroundings);
+        var first = clients.getFirst();
+        if (first.cluster().isPresent()) {
+            return first.failingOverTo(
+                    clients.stream().map(MasterClient::address).toList());
+        }
+        // If none responds, the error names the first.
+        return clients.size() == 1
+                ? first
+                : clients.stream().filter(MasterClient::answers).findFirst().orElse(first);
     }
 
-    /** Returns a client for each configured master. */
+    /** Returns a client for each configured master, and for each other known master of a TLS cluster. */
     public static List<MasterClient> all(Optional<String> option, Surroundings surroundings) {
         if (option.isPresent()) {
             return listed(option.get(), "--master", surroundings);
@@ -32,10 +46,38 @@ public final class MasterSearch {
                         "Start one with 'moor up', or specify one with --master HOST:PORT."));
     }
 
+    /** Asks a master of a TLS cluster for the members and saves them for later commands. */
+    public static void rememberMembers(MasterClient master, Surroundings surroundings) {
+        master.cluster()
+                .ifPresent(cluster ->
+                        new KnownClusters(surroundings).remember(cluster, master.address(), members(master)));
+    }
+
+    /** Returns the addresses of the cluster's masters, or none if the master cannot report them now. */
+    static List<String> members(MasterClient master) {
+        try {
+            return master
+                    .send("GET", "/moorage/v1/masters", MEMBERS_TIMEOUT)
+                    .json()
+                    .path("masters")
+                    .findValuesAsText("address")
+                    .stream()
+                    .filter(MasterAddress::isAuthority)
+                    .toList();
+        } catch (FailedException unreachable) {
+            return List.of();
+        }
+    }
+
     private static List<MasterClient> ofUp(CurrentMaster current, Surroundings surroundings) {
         var addresses = Stream.concat(Stream.of(current.address()), new LocalMasters(current.data()).read().stream())
                 .distinct()
                 .toList();
+        var login = ClusterLogin.find(
+                addresses.stream().filter(MasterAddress::secure).toList(), surroundings);
+        if (login.isPresent()) {
+            return clients(login.get(), "~/.moor/current", surroundings);
+        }
         var token = addresses.stream()
                 .flatMap(address -> Credential.of(address, surroundings).stream())
                 .findFirst();
@@ -46,17 +88,29 @@ public final class MasterSearch {
     }
 
     private static List<MasterClient> listed(String text, String from, Surroundings surroundings) {
-        return MasterAddress.parseAll(text, from).stream()
-                .map(address -> new MasterClient(address, from, Credential.of(address, surroundings))
-                        .believing(new Authorities(surroundings)))
-                .toList();
+        var direct = new ArrayList<MasterClient>();
+        var mayUseTls = new ArrayList<MasterAddress>();
+        for (var one : text.split(",", -1)) {
+            var address = MasterAddress.parse(one, from);
+            boolean bare = !one.contains("://");
+            var client = new MasterClient(address, from, Credential.of(address, surroundings))
+                    .believing(new Authorities(surroundings));
+            direct.add(bare ? client.withoutScheme() : client);
+            if (address.secure()
+                    || (bare && (!address.isLocal() || new KnownClusters(surroundings).hasLocalTlsCluster()))) {
+                mayUseTls.add(address);
+            }
+        }
+        return ClusterLogin.find(mayUseTls, surroundings)
+                .map(login -> clients(login, from, surroundings))
+                .orElse(direct);
     }
 
-    /** Returns the first that responds, or else the first, so that the error names it. */
-    private static MasterClient firstAnswering(List<MasterClient> clients) {
-        if (clients.size() == 1) {
-            return clients.getFirst();
+    private static List<MasterClient> clients(ClusterLogin login, String from, Surroundings surroundings) {
+        var clients = login.clients(from, surroundings);
+        if (login.reached()) {
+            rememberMembers(clients.getFirst(), surroundings);
         }
-        return clients.stream().filter(MasterClient::answers).findFirst().orElse(clients.getFirst());
+        return clients;
     }
 }

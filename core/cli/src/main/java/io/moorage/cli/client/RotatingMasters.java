@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.discovery.catalog.MasterApi;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Sends each request to the master that responded last, and to the others if that one fails. */
@@ -13,29 +17,57 @@ public final class RotatingMasters implements MasterApi {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<List<MasterClient>> clients;
-    private int current;
+    private final Consumer<MasterClient> responded;
+    private Optional<MasterAddress> last = Optional.empty();
 
     /** The supplier is called for each request, so that it can renew tokens. */
     public RotatingMasters(Supplier<List<MasterClient>> clients) {
+        this(clients, client -> {});
+    }
+
+    private RotatingMasters(Supplier<List<MasterClient>> clients, Consumer<MasterClient> responded) {
         this.clients = clients;
+        this.responded = responded;
+    }
+
+    /** Returns access that also uses masters that are added later. */
+    public static RotatingMasters following(LearnedMasters masters) {
+        return new RotatingMasters(masters, masters::learnFrom);
     }
 
     @Override
     public synchronized JsonNode send(String method, String path) throws IOException {
-        var all = clients.get();
+        var all = new ArrayList<>(clients.get());
+        var addresses = all.stream().map(MasterClient::address).toList();
+        Collections.rotate(all, -Math.max(0, last.map(addresses::indexOf).orElse(0)));
         var failure = new IOException("No master is configured.");
-        for (int attempt = 0; attempt < all.size(); attempt++) {
+        boolean anyResponse = false;
+        for (var client : all) {
             try {
-                var answer = all.get(Math.floorMod(current, all.size())).send(method, path, TIMEOUT);
+                var answer = client.send(method, path, TIMEOUT);
                 if (answer.ok()) {
+                    last = Optional.of(client.address());
+                    responded.accept(client);
                     return answer.json();
                 }
-                failure = new IOException(answer.reason());
+                anyResponse = true;
+                failure = answer.unavailable()
+                        ? new UnavailableException(answer.reason())
+                        : new IOException(answer.reason());
             } catch (FailedException unreachable) {
-                failure = new IOException(unreachable.why(), unreachable);
+                // A master's own reason says more than that another one is down.
+                failure = anyResponse ? failure : new IOException(unreachable.why(), unreachable);
             }
-            current++;
         }
         throw failure;
+    }
+
+    /** A master is running, but is starting or has no leader. */
+    public static final class UnavailableException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnavailableException(String reason) {
+            super(reason);
+        }
     }
 }

@@ -11,6 +11,8 @@ import io.moorage.trust.Identity;
 import io.moorage.trust.Peer;
 import io.moorage.trust.PeerRole;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -44,7 +46,8 @@ public final class AgentCertificate {
     }
 
     /** By a token from another host; one that joined that cluster before keeps what it has. Gives the masters. */
-    public List<MasterAddress> join(Surroundings surroundings, String text) throws InterruptedException {
+    public List<MasterAddress> join(Surroundings surroundings, String text, List<String> ownHosts)
+            throws InterruptedException {
         var joining = new Joining(surroundings, text);
         var token = joining.token();
         var known = read();
@@ -57,7 +60,7 @@ public final class AgentCertificate {
         }
         if (known.filter(held -> held.expires().isAfter(surroundings.clock().instant()))
                 .isEmpty()) {
-            joining.join(file());
+            joining.join(file(), source(ownHosts));
         }
         try {
             Files.write(data.resolve("masters"), token.masters());
@@ -65,6 +68,21 @@ public final class AgentCertificate {
             throw unusable(broken);
         }
         return masters();
+    }
+
+    /** Returns the first of the agent's addresses that other hosts can reach; its certificate should cover that one. */
+    private static Optional<InetAddress> source(List<String> hosts) {
+        for (var host : hosts) {
+            try {
+                var address = InetAddress.getByName(host);
+                if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
+                    return Optional.of(address);
+                }
+            } catch (UnknownHostException reportedAtStart) {
+                return Optional.empty();
+            }
+        }
+        return Optional.empty();
     }
 
     /** Those that it joined; empty if it never did. */

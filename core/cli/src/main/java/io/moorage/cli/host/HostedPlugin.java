@@ -1,9 +1,8 @@
 package io.moorage.cli.host;
 
 import io.moorage.cli.client.Authorities;
-import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.process.PluginProcess;
@@ -22,19 +21,23 @@ public final class HostedPlugin {
     public static void serve(
             Surroundings surroundings,
             Path zip,
-            MasterAddress master,
+            MasterClient client,
             boolean trusted,
             Map<String, String> values,
             Consumer<String> say)
             throws InterruptedException {
-        var token = Credential.of(master, surroundings).orElse("");
+        var master = client.address();
+        var token = client.token().orElse("");
+        var authorities = client.cluster()
+                .map(Set::of)
+                .orElseGet(() -> master.secure() ? new Authorities(surroundings).known() : Set.of());
         var settings = new PluginProcess.Settings(
                 zip,
                 surroundings.moorHome().resolve("cache/plugins"),
                 master.authority(),
                 trusted,
                 token,
-                master.secure() ? new Authorities(surroundings).known() : Set.of(),
+                authorities,
                 values);
         try {
             var process =

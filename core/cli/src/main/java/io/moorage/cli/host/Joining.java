@@ -5,13 +5,18 @@ import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.text.ControlCharacters;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.KnownAuthorities;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,12 +24,12 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Gets an agent its first certificate, from a master that has the authority which the token names. */
 final class Joining {
     private static final int MILLIS_MAX = 10_000;
-    private static final int ROUNDS_MAX = 30;
+    private static final int ROUNDS_MAX = 120;
     private static final int PAUSE_MILLIS = 1_000;
 
     private final Surroundings surroundings;
@@ -48,8 +53,12 @@ final class Joining {
         return token;
     }
 
-    /** Asks the masters in turn until one answers that leads. */
-    Identity join(Path file) throws InterruptedException {
+    /**
+     * Asks the masters in turn until one answers that leads.
+     *
+     * @param source the local address to connect from; the certificate covers the address that the master sees
+     */
+    Identity join(Path file, Optional<InetAddress> source) throws InterruptedException {
         var key = Identity.newKey();
         var body = Json.object()
                 .put("token", text.strip())
@@ -61,7 +70,7 @@ final class Joining {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             for (var master : token.masters()) {
                 try {
-                    var answer = ask(context, master, body);
+                    var answer = ask(context.getSocketFactory(), source, master, body);
                     if (answer.isPresent()) {
                         return keep(
                                 file,
@@ -76,6 +85,9 @@ final class Joining {
                 } catch (IOException unreachable) {
                     last = "%s: %s.".formatted(master, unreachable.getMessage());
                 }
+            }
+            if (round == 0) {
+                surroundings.err().println("Cannot join yet; retrying. " + ControlCharacters.escape(last));
             }
             Thread.sleep(PAUSE_MILLIS);
         }
@@ -100,12 +112,32 @@ final class Joining {
         return identity;
     }
 
+    private static Optional<JsonNode> ask(
+            SSLSocketFactory sockets, Optional<InetAddress> source, String master, JsonNode body) throws IOException {
+        if (source.isPresent() && isRouted(source.get(), master)) {
+            return ask(new BoundSockets(sockets, source.get()), master, body);
+        }
+        return ask(sockets, master, body);
+    }
+
+    /** False behind NAT, or if the address is on a network from which the master cannot be reached. */
+    private static boolean isRouted(InetAddress source, String master) {
+        var address = MasterAddress.parse(master, "the join token");
+        try (var socket = new Socket()) {
+            socket.bind(new InetSocketAddress(source, 0));
+            socket.connect(new InetSocketAddress(address.host(), address.port()), MILLIS_MAX);
+            return true;
+        } catch (IOException unrouted) {
+            return false;
+        }
+    }
+
     /** Empty if that master does not lead. */
-    private static Optional<JsonNode> ask(SSLContext context, String master, JsonNode body) throws IOException {
+    private static Optional<JsonNode> ask(SSLSocketFactory sockets, String master, JsonNode body) throws IOException {
         var connection = (HttpsURLConnection) URI.create("https://" + master + "/moorage/v1/cluster/join")
                 .toURL()
                 .openConnection();
-        connection.setSSLSocketFactory(context.getSocketFactory());
+        connection.setSSLSocketFactory(sockets);
         // The certificate says that it is a master of the right cluster; by which name it is reached says nothing.
         connection.setHostnameVerifier((name, session) -> true);
         connection.setConnectTimeout(MILLIS_MAX);

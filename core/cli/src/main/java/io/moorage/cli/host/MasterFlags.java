@@ -41,6 +41,7 @@ public record MasterFlags(
         Optional<ChosenAllocator> allocator,
         Optional<Prices> prices,
         IdentityConfig identity,
+        int gridPort,
         List<MasterAddress> masters,
         boolean joining) {
     public MasterFlags {
@@ -84,6 +85,7 @@ public record MasterFlags(
                 allocator,
                 prices,
                 identity,
+                gridPort,
                 otherMasters,
                 joins);
     }

@@ -27,6 +27,7 @@ final class MasterPart {
         try {
             var config = MasterConfig.in(data)
                     .listeningOn(flags.http())
+                    .withGridPort(flags.gridPort())
                     .needingAgent(needsAgent)
                     .withLimits(limits)
                     .withAllocator(flags.allocator())

@@ -9,7 +9,6 @@ import io.moorage.trust.PeerRole;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
@@ -30,7 +29,6 @@ public final class Enrolment {
     private static final int NAME_BYTES = 6;
 
     private final MasterTrust trust;
-    private final SecureRandom random = new SecureRandom();
     private final Map<JoinToken, Set<String>> given = new HashMap<>();
 
     public Enrolment(MasterTrust trust) {
@@ -60,7 +58,7 @@ public final class Enrolment {
         }
         var key = key(publicKey);
         var token = checked.token().get();
-        return take(token, decided, now)
+        return take(token, key, decided, now)
                 .map(name -> issue(key, name, address, now))
                 .orElseGet(() -> Answer.no(
                         "The join token has reached its usage limit of %d. Create a new one with 'moor cluster token'."
@@ -77,7 +75,7 @@ public final class Enrolment {
                 : issue(key(publicKey), name, address, now);
     }
 
-    private synchronized Optional<String> take(JoinToken token, Decided decided, Instant now) {
+    private synchronized Optional<String> take(JoinToken token, PublicKey key, Decided decided, Instant now) {
         given.keySet().removeIf(other -> !other.expires().isAfter(now));
         var names = given.computeIfAbsent(token, any -> new HashSet<>());
         var used = new HashSet<>(names);
@@ -85,12 +83,12 @@ public final class Enrolment {
                 .flatMap(agent -> agent.identity().stream())
                 .filter(name -> name.startsWith(token.id() + "-"))
                 .forEach(used::add);
-        if (used.size() >= token.uses()) {
+        // The name follows from the key, so an agent that repeats a request after a timeout uses the token only once.
+        var bytes = trust.secret().derive("agent name " + HexFormat.of().formatHex(key.getEncoded()));
+        var name = token.id() + "-" + HexFormat.of().formatHex(bytes, 0, NAME_BYTES);
+        if (used.size() >= token.uses() && !used.contains(name)) {
             return Optional.empty();
         }
-        var bytes = new byte[NAME_BYTES];
-        random.nextBytes(bytes);
-        var name = token.id() + "-" + HexFormat.of().formatHex(bytes);
         names.add(name);
         return Optional.of(name);
     }

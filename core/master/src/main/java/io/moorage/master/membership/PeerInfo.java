@@ -6,6 +6,7 @@ import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
 import io.moorage.trust.MasterTrust;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -16,6 +17,8 @@ import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +26,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a master reports to other masters about itself.
@@ -34,6 +42,9 @@ public record PeerInfo(
     public static final String PATH = Peers.PATH + "/cluster";
 
     private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+    private static final int ROUNDS_PER_WARNING = 60;
+    private static final Logger LOG = LoggerFactory.getLogger(PeerInfo.class);
 
     public PeerInfo {
         members = List.copyOf(members);
@@ -50,33 +61,80 @@ public record PeerInfo(
                         .put("capabilities", List.copyOf(Capabilities.MASTER)));
     }
 
-    /** Returns the report of the first master that is a member of a cluster. If one is required, finding none is an error. */
+    /**
+     * Returns the report of the first master that is a member of a cluster. If one is required, retries until a master
+     * responds, and fails only if all of them reject this master.
+     */
     public static Optional<PeerInfo> discover(
             List<MasterAddress> masters, Optional<MasterTrust> trust, boolean required) throws IOException {
         var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         var client = vertx.createHttpClient(MasterClientOptions.of(trust));
-        var errors = new ArrayList<String>();
         try {
-            for (var master : masters) {
-                try {
-                    var info = fetch(client, master);
-                    if (!info.members().isEmpty()) {
-                        return Optional.of(info);
-                    }
-                    errors.add("Master %s is itself waiting to be added.".formatted(master));
-                } catch (IOException e) {
-                    errors.add(String.valueOf(e.getMessage()));
+            for (int round = 0; ; round++) {
+                var errors = new ArrayList<IOException>();
+                var found = firstMember(client, masters, errors);
+                // Even where no member is expected, a slow one must not be taken for an absent one at once.
+                boolean slow =
+                        round == 0 && errors.stream().anyMatch(error -> cause(error) instanceof TimeoutException);
+                if (found.isPresent() || !(required || slow)) {
+                    return found;
                 }
+                var reasons = errors.stream().map(IOException::getMessage).collect(Collectors.joining(" "));
+                if (errors.stream().allMatch(PeerInfo::isRejection)) {
+                    throw new IOException(
+                            "Cannot join the cluster. %s Name another running master that has the same version and cluster secret."
+                                    .formatted(reasons));
+                }
+                if (required && round % ROUNDS_PER_WARNING == 0) {
+                    LOG.warn("Cannot join the cluster yet; retrying. {}", reasons);
+                }
+                Thread.sleep(RETRY_INTERVAL);
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted while joining the cluster.", e);
         } finally {
             client.close().eventually(vertx::close);
         }
-        if (required) {
-            throw new IOException(
-                    "Cannot join the cluster. %s Name another running master that has the same version and cluster secret."
-                            .formatted(String.join(" ", errors)));
+    }
+
+    private static Optional<PeerInfo> firstMember(
+            HttpClient client, List<MasterAddress> masters, List<IOException> errors) {
+        for (var master : masters) {
+            try {
+                var info = fetch(client, master);
+                if (!info.members().isEmpty()) {
+                    return Optional.of(info);
+                }
+                errors.add(new IOException("Master %s is itself waiting to be added.".formatted(master)));
+            } catch (IOException e) {
+                errors.add(e);
+            }
         }
         return Optional.empty();
+    }
+
+    /** Whether the other side has another secret, has no TLS, or is too old; waiting changes none of these. */
+    private static boolean isRejection(IOException error) {
+        var cause = cause(error);
+        return cause instanceof GeneralSecurityException
+                || cause instanceof NotSslRecordException
+                || cause instanceof RejectedException
+                || (cause instanceof SSLException
+                        && String.valueOf(cause.getMessage()).contains("fatal alert"));
+    }
+
+    private static Throwable cause(Throwable error) {
+        return error.getCause() == null ? error : cause(error.getCause());
+    }
+
+    /** A response with a 4xx status. */
+    private static final class RejectedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        RejectedException(int status) {
+            super("status " + status);
+        }
     }
 
     /** Requests another master's report. Blocks. */
@@ -109,7 +167,10 @@ public record PeerInfo(
                 .compose(request -> {
                     // Chained before sending: off the event loop, the body could otherwise arrive unobserved.
                     var body = request.response()
-                            .expecting(HttpResponseExpectation.SC_OK)
+                            .expecting(HttpResponseExpectation.SC_OK.wrappingFailure(
+                                    (response, error) -> response.statusCode() / 100 == 4
+                                            ? new RejectedException(response.statusCode())
+                                            : error))
                             .compose(HttpClientResponse::body);
                     return request.end().compose(sent -> body);
                 })

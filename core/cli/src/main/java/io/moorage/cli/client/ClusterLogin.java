@@ -1,0 +1,74 @@
+package io.moorage.cli.client;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Access to all masters of one TLS cluster. The cluster is identified by the CA that a master proves in a handshake, and
+ * every connection that carries the token accepts only that CA.
+ *
+ * @param cluster the fingerprint of the CA
+ * @param masters the addresses to try, in order
+ * @param reached whether the first of them has just responded
+ */
+record ClusterLogin(String cluster, List<MasterAddress> masters, boolean reached) {
+    /** Finds the cluster of the given addresses, or of its other masters if these are down. Sends no token. */
+    static Optional<ClusterLogin> find(List<MasterAddress> given, Surroundings surroundings) {
+        var authorities = new Authorities(surroundings);
+        if (given.isEmpty() || authorities.sockets().isEmpty()) {
+            return Optional.empty();
+        }
+        var known = new KnownClusters(surroundings);
+        var tls = given.stream().map(MasterAddress::withTls).toList();
+        boolean allDown = true;
+        for (var address : tls) {
+            var probe = TlsProbe.of(address, authorities);
+            if (probe.cluster().isPresent()) {
+                var cluster = probe.cluster().get();
+                return Optional.of(new ClusterLogin(cluster, ordered(address, tls, others(known, cluster)), true));
+            }
+            allDown &= probe.down();
+        }
+        // Another server at the address is an error to report, not a reason to use the cluster that was there before.
+        return allDown
+                ? tls.stream()
+                        .flatMap(address -> known.clusterOf(address).stream())
+                        .findFirst()
+                        .map(cluster -> failOver(cluster, tls, others(known, cluster), authorities.only(cluster)))
+                : Optional.empty();
+    }
+
+    private static ClusterLogin failOver(
+            String cluster, List<MasterAddress> down, List<MasterAddress> others, Authorities pinned) {
+        var responding = others.stream()
+                .filter(address -> !down.contains(address))
+                .filter(address -> TlsProbe.of(address, pinned).cluster().isPresent())
+                .findFirst();
+        return new ClusterLogin(
+                cluster, ordered(responding.orElse(down.getFirst()), others, down), responding.isPresent());
+    }
+
+    private static List<MasterAddress> others(KnownClusters known, String cluster) {
+        return known.masters(cluster).stream()
+                .map(address -> MasterAddress.parse(address, "~/.moor/clusters").withTls())
+                .toList();
+    }
+
+    private static List<MasterAddress> ordered(
+            MasterAddress first, List<MasterAddress> next, List<MasterAddress> last) {
+        var all = new LinkedHashSet<>(List.of(first));
+        Stream.concat(next.stream(), last.stream()).forEach(all::add);
+        return List.copyOf(all);
+    }
+
+    /** Returns a client for each master. */
+    List<MasterClient> clients(String from, Surroundings surroundings) {
+        var token = Credential.ofCluster(cluster, masters.getFirst(), reached, surroundings);
+        var pinned = new Authorities(surroundings).only(cluster);
+        return masters.stream()
+                .map(address -> new MasterClient(address, from, token).believing(pinned))
+                .toList();
+    }
+}

@@ -1,0 +1,46 @@
+package io.moorage.cli.client;
+
+import io.moorage.trust.Certificates;
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+
+/**
+ * The result of a TLS handshake without a request.
+ *
+ * @param cluster the fingerprint of the trusted CA that the server proved to be a master of
+ * @param down whether no server responded at all
+ */
+record TlsProbe(Optional<String> cluster, boolean down) {
+    private static final int CONNECT_MILLIS_MAX = 3_000;
+    private static final int HANDSHAKE_MILLIS_MAX = 10_000;
+
+    static TlsProbe of(MasterAddress address, Authorities authorities) {
+        try {
+            var connection =
+                    (HttpsURLConnection) URI.create(address.url()).toURL().openConnection();
+            authorities.configure(connection);
+            connection.setConnectTimeout(CONNECT_MILLIS_MAX);
+            connection.setReadTimeout(HANDSHAKE_MILLIS_MAX);
+            try {
+                connection.connect();
+                var chain = connection.getServerCertificates();
+                var authority = (X509Certificate) chain[chain.length - 1];
+                return new TlsProbe(Optional.of(Certificates.fingerprint(authority)), false);
+            } finally {
+                connection.disconnect();
+            }
+        } catch (IOException e) {
+            return new TlsProbe(
+                    Optional.empty(),
+                    e instanceof SocketException
+                            || e instanceof SocketTimeoutException
+                            || e instanceof UnknownHostException);
+        }
+    }
+}
