@@ -87,6 +87,20 @@ class AgentAccessEndToEndTest {
         assertThat(none.statusCode()).isEqualTo(200);
         assertThat(Json.read(none.body()).path("frameworks")).isEmpty();
 
+        // and reservations and volumes are visible only within their role
+        var agent = master.get("/moorage/v1/state").json().at("/agents/0/id").asText();
+        assertThat(terminal.run("reserve", agent, "red", "disk:64").errors()).isEmpty();
+        assertThat(terminal.run("volume", "create", agent, "red", "ledger", "--size", "32", "--path", "data")
+                        .errors())
+                .isEmpty();
+        var red = token("rita", "--role", "red");
+        up.await(
+                master,
+                "the agent has the volume",
+                () -> master.get("/slaves").text().contains("ledger"));
+        assertThat(get(port, "/state", red).body()).contains("ledger");
+        assertThat(get(port, "/state", bob).body()).doesNotContain("ledger", "\"red\"", "\"flags\"");
+
         // and
         var file = "/files/read?offset=0&length=100&path=/frameworks/%s/executors/%s/runs/latest/stdout"
                 .formatted(task.path("framework_id").asText(), task.path("id").asText());

@@ -235,14 +235,18 @@ class ChangingVerbsTest {
     void shouldPointToForceWhenADeploymentIsInTheWay() throws IOException {
         // given
         master.answer("GET /v2/apps/web", 200, FakeMaster.recorded("app-web.json"));
-        master.answer("PUT /v2/apps/web", 409, "{\"message\":\"App is locked by one or more deployments.\"}");
+        master.answer("PUT /v2/apps/web", 409, """
+                {"message": "App is locked by one or more deployments. Override with the option '?force=true'.",
+                 "deployments": [{"id": "d-17"}]}""");
 
         // when
         var result = terminal.run("scale", "/web", "3");
 
         // then
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.errors()).contains("App is locked", "--force");
+        assertThat(result.errors())
+                .contains("locked by deployment 'd-17'", "--force")
+                .doesNotContain("force=true");
     }
 
     @Test

@@ -60,7 +60,10 @@ class TokenVerbTest {
         // given
         var refused = run("weight");
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.errors()).contains("moor token create NAME");
+        assertThat(refused.errors()).contains("moor token create NAME", "MOOR_TOKEN");
+        assertThat(run("ps").errors())
+                .contains("Cannot authenticate", "MOOR_TOKEN")
+                .doesNotContain("plugin");
 
         // when
         var saved = run("token", "create", "ann", "--ttl", "30m", "--save", "--secret", secret.toString());

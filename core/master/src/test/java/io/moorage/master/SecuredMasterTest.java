@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.membership.PeerInfo;
+import io.moorage.master.peers.MasterAddress;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -13,6 +15,7 @@ import io.moorage.trust.Identity;
 import io.moorage.trust.IdentityKeys;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.KnownAuthorities;
+import io.moorage.trust.MasterTrust;
 import io.moorage.trust.Peer;
 import io.moorage.trust.PeerRole;
 import io.moorage.trust.TrustedPeers;
@@ -114,6 +117,26 @@ class SecuredMasterTest {
         assertThat(message(third)).contains("usage limit of 2").contains("moor cluster token");
         assertThat(first.body()).isNotEqualTo(second.body());
         assertThat(Files.readString(data.resolve("master/audit.log"))).doesNotContain(token);
+    }
+
+    @Test
+    void shouldCountARepeatedJoinRequestOnce() throws Exception {
+        var token = token(1, Duration.ofMinutes(1));
+        var key = Identity.newKey();
+
+        assertThat(join(token, key).statusCode()).isEqualTo(200);
+        assertThat(join(token, key).statusCode()).isEqualTo(200);
+        assertThat(join(token, Identity.newKey()).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void shouldNotLetAMasterWithAnotherSecretRetryForever() throws Exception {
+        var foreign = new MasterTrust(
+                ClusterSecret.create(data.resolve("foreign-master.secret")), List.of(), InstantSource.system());
+        var masters = List.of(new MasterAddress("127.0.0.1", master.port()));
+
+        assertThatThrownBy(() -> PeerInfo.discover(masters, Optional.of(foreign), true))
+                .hasMessageContaining("cluster secret");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ class SignInTest extends PageTest {
         // then
         assertThat(page.getByTestId("connection")).hasText("live");
         assertThat(heading("Authentication required")).not().isVisible();
+        assertThat(page.getByTestId("principal")).hasText(Pattern.compile("Signed in as \\S+"));
         Assertions.assertThat(page.url()).doesNotContain(token);
         Assertions.assertThat(page.context().cookies()).isEmpty();
 

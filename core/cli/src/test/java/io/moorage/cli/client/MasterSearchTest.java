@@ -1,0 +1,226 @@
+package io.moorage.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.MasterTrust;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which masters get a token, over real TLS connections. The user trusts two clusters. */
+class MasterSearchTest {
+    private final List<TlsMaster> running = new ArrayList<>();
+    private final List<TlsMaster> members = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path home;
+
+    private MasterTrust ours;
+    private MasterTrust theirs;
+    private TlsMaster first;
+
+    private final class TlsMaster {
+        final List<String> tokens = new CopyOnWriteArrayList<>();
+        final HttpsServer server;
+        final int port;
+
+        TlsMaster(MasterTrust trust, int wantedPort) throws Exception {
+            var context = SSLContext.getInstance("TLSv1.3");
+            context.init(new KeyManager[] {trust.keys()}, null, null);
+            server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), wantedPort), 0);
+            server.setHttpsConfigurator(new HttpsConfigurator(context));
+            server.createContext("/", exchange -> {
+                tokens.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
+                var body = members.stream()
+                        .map(member -> "{\"address\":\"%s\"}".formatted(member.address()))
+                        .collect(Collectors.joining(",", "{\"port\":" + port() + ",\"masters\":[", "]}"))
+                        .getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().set("Connection", "close");
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+                exchange.close();
+            });
+            port = server.getAddress().getPort();
+            server.start();
+            running.add(this);
+        }
+
+        int port() {
+            return port;
+        }
+
+        String address() {
+            return "127.0.0.1:" + port;
+        }
+
+        void stop() {
+            running.remove(this);
+            server.stop(0);
+        }
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        ours = trusted("ours");
+        theirs = trusted("theirs");
+        first = member(ours);
+    }
+
+    @AfterEach
+    void stop() {
+        List.copyOf(running).forEach(TlsMaster::stop);
+    }
+
+    @Test
+    void shouldUseASavedTokenOnAMasterThatIsAddedLater() throws Exception {
+        login();
+        var added = new TlsMaster(ours, 0);
+
+        find(added.address()).get("/");
+
+        assertThat(added.tokens).containsOnly("Bearer saved");
+    }
+
+    @Test
+    void shouldFailOverWithinACommandAndBetweenCommands() throws Exception {
+        login();
+        var second = member(ours);
+        var during = find("https://" + first.address());
+
+        first.stop();
+
+        assertThatThrownBy(() -> during.get("/")).isInstanceOf(FailedException.class);
+        assertThat(during.get("/").json().path("port").asInt()).isEqualTo(second.port);
+        assertThat(find("https://" + first.address())
+                        .get("/")
+                        .json()
+                        .path("port")
+                        .asInt())
+                .isEqualTo(second.port);
+        assertThat(second.tokens).containsOnly("Bearer saved");
+    }
+
+    @Test
+    void shouldNotSendASavedTokenToAnotherClusterAtAKnownAddress() throws Exception {
+        var listed = member(theirs);
+        login();
+        first.stop();
+
+        var stranded = find("https://" + first.address());
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> stranded.get("/")).isInstanceOf(FailedException.class);
+        }
+        var successor = new TlsMaster(theirs, first.port);
+        find("https://" + successor.address()).get("/");
+        find("https://" + listed.address()).get("/");
+
+        assertThat(successor.tokens).isEmpty();
+        assertThat(listed.tokens).isEmpty();
+    }
+
+    @Test
+    void shouldExtendATokenThatAnOlderVersionSavedToItsCluster() throws Exception {
+        var file = Files.writeString(home.resolve(".moor/tokens"), "https://" + first.address() + " old\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        var second = member(ours);
+
+        find("https://" + first.address());
+        find("https://" + second.address()).get("/");
+
+        assertThat(second.tokens).containsOnly("Bearer old");
+        assertThat(file).content().startsWith("https://" + first.address() + " old\n");
+    }
+
+    @Test
+    void shouldLetAProxyLearnAddedMastersAndRestartWithoutTheFirst() throws Exception {
+        login();
+        var proxy = proxy();
+        var added = member(ours);
+        proxy.send("GET", "/");
+
+        first.stop();
+
+        assertThat(proxy.send("GET", "/").path("port").asInt()).isEqualTo(added.port);
+        assertThat(proxy().send("GET", "/").path("port").asInt()).isEqualTo(added.port);
+        assertThat(added.tokens).containsOnly("Bearer saved");
+    }
+
+    /** No connection is made: this user trusts no CA, so there is nothing to probe. */
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.1:5050, secret, https://192.0.2.1:5050",
+        "192.0.2.1:5050, '', http://192.0.2.1:5050",
+        "http://192.0.2.1:5050, secret, http://192.0.2.1:5050",
+        "127.0.0.1:5050, secret, http://127.0.0.1:5050",
+        "[::1]:5050, secret, http://[::1]:5050"
+    })
+    void shouldUseTlsForATokenToAnotherHostUnlessToldOtherwise(String given, String token, String url) {
+        var user = surroundings(home.resolve("new"), Map.of("MOOR_TOKEN", token));
+
+        var client = MasterSearch.find(Optional.of(given), user);
+
+        assertThat(client.address().url()).isEqualTo(url);
+        assertThat(client.bearing("owner").address().secure()).isEqualTo(given.startsWith("192."));
+    }
+
+    @Test
+    void shouldNameTheClearTextSchemeIfAssumedTlsFails() {
+        var error = new ConnectionError(new MasterAddress("192.0.2.1", 5050, true), "--master", true);
+
+        assertThat(error.of(new SSLException("unrecognized message")).why()).contains("http://192.0.2.1:5050");
+    }
+
+    private RotatingMasters proxy() {
+        var user = surroundings(home, Map.of());
+        return RotatingMasters.following(
+                new LearnedMasters(MasterSearch.all(Optional.of("https://" + first.address()), user), user));
+    }
+
+    private void login() {
+        Credential.save(find("https://" + first.address()), "saved", surroundings(home, Map.of()));
+    }
+
+    private MasterClient find(String address) {
+        return MasterSearch.find(Optional.of(address), surroundings(home, Map.of()));
+    }
+
+    private TlsMaster member(MasterTrust trust) throws Exception {
+        var master = new TlsMaster(trust, 0);
+        members.add(master);
+        return master;
+    }
+
+    private MasterTrust trusted(String name) throws IOException {
+        var trust = new MasterTrust(ClusterSecret.create(home.resolve(name)), List.of(), InstantSource.system());
+        new Authorities(surroundings(home, Map.of())).remember(trust.authority().certificate());
+        return trust;
+    }
+
+    private static Surroundings surroundings(Path home, Map<String, String> environment) {
+        return new Surroundings(System.out, System.err, environment, home, InstantSource.system(), List.of());
+    }
+}
