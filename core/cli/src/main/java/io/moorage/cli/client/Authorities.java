@@ -21,6 +21,7 @@ public final class Authorities {
     private final Surroundings surroundings;
     private final Optional<String> pinned;
     private Optional<SSLSocketFactory> sockets = Optional.empty();
+    private Set<String> trusted = Set.of();
 
     public Authorities(Surroundings surroundings) {
         this(surroundings, Optional.empty());
@@ -33,7 +34,11 @@ public final class Authorities {
 
     /** Returns trust in the one CA with this fingerprint. */
     Authorities only(String fingerprint) {
-        return new Authorities(surroundings, Optional.of(fingerprint));
+        var restricted = new Authorities(surroundings, Optional.of(fingerprint));
+        if (sockets().isPresent() && trusted.equals(Set.of(fingerprint))) {
+            restricted.sockets = sockets(); // Keeps the open connection.
+        }
+        return restricted;
     }
 
     Optional<String> pinned() {
@@ -50,7 +55,11 @@ public final class Authorities {
 
     /** For connections to masters; absent if no authority is known, and then those of the Java runtime count. */
     Optional<SSLContext> context() {
-        var known = fingerprints();
+        return context(fingerprints());
+    }
+
+    private Optional<SSLContext> context(Set<String> all) {
+        var known = new HashSet<>(all);
         boolean none = known.isEmpty() && pinned.isEmpty();
         pinned.ifPresent(only -> known.retainAll(Set.of(only)));
         return none ? Optional.empty() : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
@@ -58,7 +67,10 @@ public final class Authorities {
 
     /** Returns the same factory each time, because connections are reused only within one factory. */
     synchronized Optional<SSLSocketFactory> sockets() {
-        sockets = sockets.or(() -> context().map(SSLContext::getSocketFactory));
+        if (sockets.isEmpty()) {
+            trusted = fingerprints();
+            sockets = context(trusted).map(SSLContext::getSocketFactory);
+        }
         return sockets;
     }
 

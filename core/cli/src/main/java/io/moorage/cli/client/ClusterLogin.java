@@ -10,10 +10,11 @@ import java.util.stream.Stream;
  * every connection that carries the token accepts only that CA.
  *
  * @param cluster the fingerprint of the CA
+ * @param pinned trust in that CA alone
  * @param masters the addresses to try, in order
  * @param reached whether the first of them has just responded
  */
-record ClusterLogin(String cluster, List<MasterAddress> masters, boolean reached) {
+record ClusterLogin(String cluster, Authorities pinned, List<MasterAddress> masters, boolean reached) {
     /** Finds the cluster of the given addresses, or of its other masters if these are down. Sends no token. */
     static Optional<ClusterLogin> find(List<MasterAddress> given, Surroundings surroundings) {
         var authorities = new Authorities(surroundings);
@@ -27,7 +28,8 @@ record ClusterLogin(String cluster, List<MasterAddress> masters, boolean reached
             var probe = TlsProbe.of(address, authorities);
             if (probe.cluster().isPresent()) {
                 var cluster = probe.cluster().get();
-                return Optional.of(new ClusterLogin(cluster, ordered(address, tls, others(known, cluster)), true));
+                return Optional.of(new ClusterLogin(
+                        cluster, authorities.only(cluster), ordered(address, tls, others(known, cluster)), true));
             }
             allDown &= probe.down();
         }
@@ -47,7 +49,7 @@ record ClusterLogin(String cluster, List<MasterAddress> masters, boolean reached
                 .filter(address -> TlsProbe.of(address, pinned).cluster().isPresent())
                 .findFirst();
         return new ClusterLogin(
-                cluster, ordered(responding.orElse(down.getFirst()), others, down), responding.isPresent());
+                cluster, pinned, ordered(responding.orElse(down.getFirst()), others, down), responding.isPresent());
     }
 
     private static List<MasterAddress> others(KnownClusters known, String cluster) {
@@ -63,12 +65,15 @@ record ClusterLogin(String cluster, List<MasterAddress> masters, boolean reached
         return List.copyOf(all);
     }
 
-    /** Returns a client for each master. */
+    /** Updates the list of masters and returns a client for each. */
     List<MasterClient> clients(String from, Surroundings surroundings) {
         var token = Credential.ofCluster(cluster, masters.getFirst(), reached, surroundings);
-        var pinned = new Authorities(surroundings).only(cluster);
-        return masters.stream()
-                .map(address -> new MasterClient(address, from, token).believing(pinned))
+        var first = new MasterClient(masters.getFirst(), from, token).believing(pinned);
+        if (reached) {
+            MasterSearch.rememberMembers(first, surroundings);
+        }
+        return ordered(masters.getFirst(), masters, others(new KnownClusters(surroundings), cluster)).stream()
+                .map(first::at)
                 .toList();
     }
 }

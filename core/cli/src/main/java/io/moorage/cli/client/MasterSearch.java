@@ -76,7 +76,7 @@ public final class MasterSearch {
         var login = ClusterLogin.find(
                 addresses.stream().filter(MasterAddress::secure).toList(), surroundings);
         if (login.isPresent()) {
-            return clients(login.get(), "~/.moor/current", surroundings);
+            return login.get().clients("~/.moor/current", surroundings);
         }
         var token = addresses.stream()
                 .flatMap(address -> Credential.of(address, surroundings).stream())
@@ -102,15 +102,7 @@ public final class MasterSearch {
             }
         }
         return ClusterLogin.find(mayUseTls, surroundings)
-                .map(login -> clients(login, from, surroundings))
+                .map(login -> login.clients(from, surroundings))
                 .orElse(direct);
-    }
-
-    private static List<MasterClient> clients(ClusterLogin login, String from, Surroundings surroundings) {
-        var clients = login.clients(from, surroundings);
-        if (login.reached()) {
-            rememberMembers(clients.getFirst(), surroundings);
-        }
-        return clients;
     }
 }

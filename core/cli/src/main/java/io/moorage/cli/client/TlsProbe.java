@@ -11,7 +11,7 @@ import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
- * The result of a TLS handshake without a request.
+ * The result of a TLS handshake and a request without credentials.
  *
  * @param cluster the fingerprint of the trusted CA that the server proved to be a master of
  * @param down whether no server responded at all
@@ -19,28 +19,36 @@ import javax.net.ssl.HttpsURLConnection;
 record TlsProbe(Optional<String> cluster, boolean down) {
     private static final int CONNECT_MILLIS_MAX = 3_000;
     private static final int HANDSHAKE_MILLIS_MAX = 10_000;
+    private static final int BODY_BYTES_MAX = 1024;
 
     static TlsProbe of(MasterAddress address, Authorities authorities) {
         try {
-            var connection =
-                    (HttpsURLConnection) URI.create(address.url()).toURL().openConnection();
+            var connection = (HttpsURLConnection)
+                    URI.create(address.url() + "/health").toURL().openConnection();
             authorities.configure(connection);
             connection.setConnectTimeout(CONNECT_MILLIS_MAX);
             connection.setReadTimeout(HANDSHAKE_MILLIS_MAX);
-            try {
-                connection.connect();
-                var chain = connection.getServerCertificates();
-                var authority = (X509Certificate) chain[chain.length - 1];
-                return new TlsProbe(Optional.of(Certificates.fingerprint(authority)), false);
-            } finally {
-                connection.disconnect();
-            }
+            connection.connect();
+            var chain = connection.getServerCertificates();
+            var authority = (X509Certificate) chain[chain.length - 1];
+            release(connection);
+            return new TlsProbe(Optional.of(Certificates.fingerprint(authority)), false);
         } catch (IOException e) {
             return new TlsProbe(
                     Optional.empty(),
                     e instanceof SocketException
                             || e instanceof SocketTimeoutException
                             || e instanceof UnknownHostException);
+        }
+    }
+
+    /** Completes the request, so that the connection can be reused. */
+    private static void release(HttpsURLConnection connection) {
+        connection.setInstanceFollowRedirects(false);
+        try (var body = connection.getInputStream()) {
+            body.readNBytes(BODY_BYTES_MAX);
+        } catch (IOException unhealthy) {
+            connection.disconnect();
         }
     }
 }

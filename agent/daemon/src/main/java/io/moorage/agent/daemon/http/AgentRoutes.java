@@ -38,6 +38,7 @@ public final class AgentRoutes {
     private static final List<String> NOT_OPERATORS = List.of("/api/v1/executor", "/api/v1/resource_provider");
 
     private static final Refused FORBIDDEN = new Refused(403, "403 Forbidden.");
+    private static final Refused MALFORMED = new Refused(400, "The request is malformed.");
     private static final String LOG = "log";
     private static final String LOG_LEVEL = "log-level";
 
@@ -142,6 +143,7 @@ public final class AgentRoutes {
             // Whatever else is below it is the same to Mesos, and some clients say /api/v1/operator.
             router.route(prefix + "/api/v1*").handler(calls::read);
         }
+        router.errorHandler(400, context -> MALFORMED.answer(context.response()));
         router.errorHandler(404, context -> Refused.NOT_FOUND.answer(context.response()));
         router.errorHandler(500, AgentRoutes::broken);
         return router;
@@ -268,6 +270,10 @@ public final class AgentRoutes {
     }
 
     private static void broken(RoutingContext context) {
+        if (context.failure() instanceof IllegalArgumentException) {
+            MALFORMED.answer(context.response());
+            return;
+        }
         LOGGER.error(
                 "'{} {}' failed.", context.request().method(), context.request().path(), context.failure());
         new Refused(500, "Internal error while handling the request. See the agent log for details.")
