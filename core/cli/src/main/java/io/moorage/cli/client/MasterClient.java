@@ -62,7 +62,7 @@ public final class MasterClient {
         this.bare = bare;
         // A request that changes something is never sent twice behind our back.
         System.setProperty("sun.net.http.retryPost", "false");
-        if (address.secure()) {
+        if (address().secure()) {
             HostCertificates.install();
         }
     }
