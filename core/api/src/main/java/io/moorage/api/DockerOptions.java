@@ -114,6 +114,17 @@ public final class DockerOptions {
         return PRIVILEGED.contains(name(parameter));
     }
 
+    /**
+     * Returns whether a container is privileged. The parameter {@code privileged} overrides the field.
+     *
+     * @since 0.3
+     */
+    public static boolean isPrivileged(ContainerInfo container) {
+        return value(container.parameters(), "privileged")
+                .map(value -> !value.equals("false"))
+                .orElse(container.privileged());
+    }
+
     /** Returns why agents cannot apply a parameter, without a final period. */
     public static Optional<String> problem(Parameter parameter) {
         var syntax = SYNTAX.get(name(parameter));

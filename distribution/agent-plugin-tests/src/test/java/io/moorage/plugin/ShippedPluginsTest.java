@@ -265,6 +265,7 @@ class ShippedPluginsTest {
                     gpu.resolve("information"), "GPU UUID: \t GPU-a%1$d\nDevice Minor: \t %1$d\n".formatted(minor));
             cluster.run(List.of("mknod", files + "/nvidia" + minor, "c", "1", "5"));
         }
+        cluster.run(List.of("mknod", files + "/nvidia-uvm", "c", "1", "5"));
         cluster.install("gpu", "driver-dir=" + files, "device-dir=" + files, "toolkit=false");
     }
 

@@ -92,6 +92,7 @@ class LaunchPolicyTest {
         }
         assertNeeds("privileged", "true", docker("init", "true", true));
         assertNeeds("docker_parameters", "['ulimit']", docker("ulimit", "nofile=9", false));
+        assertNeeds("docker_parameters", "['mount']", docker("mount", "src=v,dst=/d,volume-opt=device=/etc", false));
         assertNeeds("host_paths", "['/srv']", mounting("/srv", false));
         assertNeeds("file_uris", "['/srv']", fetching("file:///srv/a.tgz"));
         assertNeeds(

@@ -1,5 +1,8 @@
 package io.moorage.plugin.gpu;
 
+import io.moorage.api.DockerOptions;
+import java.util.stream.IntStream;
+import java.util.ArrayList;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
@@ -35,12 +38,16 @@ public final class NvidiaGpus implements ResourceType, Isolator, Configurable {
                     "toolkit", "whether Docker has the NVIDIA Container Toolkit")
             .withDefault("true");
     private static final Setting<Boolean> HIDE = Setting.flag(
-                    "hide", "whether to hide other GPUs from process tasks, which needs root")
+                    "hide", "whether to hide other GPUs from tasks, which needs root")
             .withDefault("true");
-    private static final List<Setting<?>> SETTINGS = List.of(DRIVER, DEVICES, TOOLKIT, HIDE);
+    private static final Setting<String> MODPROBE = Setting.text("modprobe", "the program that creates nvidia-uvm")
+            .withDefault("nvidia-modprobe");
+    private static final List<Setting<?>> SETTINGS = List.of(DRIVER, DEVICES, TOOLKIT, HIDE, MODPROBE);
+    private static final String CUDA_DEVICES = "CUDA_VISIBLE_DEVICES";
     private static final List<String> CONTROL_DEVICES = List.of("nvidiactl", "nvidia-uvm", "nvidia-uvm-tools");
 
     private Settings values = Settings.of(SETTINGS, Map.of());
+    private volatile Optional<String> cudaProblem = Optional.empty();
 
     @Override
     public String name() {
@@ -68,14 +75,18 @@ public final class NvidiaGpus implements ResourceType, Isolator, Configurable {
     @Override
     public Optional<String> problem() {
         return Files.isDirectory(values.get(DRIVER))
-                ? Optional.empty()
+                ? cudaProblem.map("No GPU is offered: %s."::formatted)
                 : Optional.of("The NVIDIA driver is not loaded: '%s' does not exist.".formatted(values.get(DRIVER)));
     }
 
     @Override
     public List<ResourceUnit> units(HostFacts host) {
-        return scan().stream()
-                .map(gpu -> new ResourceUnit(gpu.address(), gpu.problem()))
+        var gpus = scan();
+        cudaProblem = gpus.isEmpty()
+                ? Optional.empty()
+                : new UnifiedMemory(values.get(DEVICES), values.get(MODPROBE)).create();
+        return gpus.stream()
+                .map(gpu -> new ResourceUnit(gpu.address(), gpu.problem().or(() -> cudaProblem)))
                 .toList();
     }
 
@@ -94,15 +105,66 @@ public final class NvidiaGpus implements ResourceType, Isolator, Configurable {
         var uuids = own.stream().map(Gpu::uuid).collect(Collectors.joining(","));
         // CUDA images set NVIDIA_VISIBLE_DEVICES=all, which the toolkit would obey.
         var isolation = launch.unchanged()
-                .withVariable("CUDA_VISIBLE_DEVICES", uuids)
+                .withVariable(CUDA_DEVICES, selection(launch, own).orElse(uuids))
                 .withVariable("NVIDIA_VISIBLE_DEVICES", own.isEmpty() ? "void" : uuids);
         if (!launch.config().hasImage()) {
             return values.get(HIDE) ? showOnly(devicesOf(own), isolation) : isolation;
+        }
+        var intrusion = values.get(HIDE) ? otherGpuAccess(launch, own) : Optional.<String>empty();
+        if (intrusion.isPresent()) {
+            return new Preparation.Refused(
+                    "'%s' would give the container GPUs that are not assigned to it. Remove it and request 'gpus', or ask an operator to set hide=false."
+                            .formatted(intrusion.get()));
         }
         for (var device : devicesOf(own)) {
             isolation = isolation.withDevice(new Device(device.toString(), "/dev/" + device.getFileName()));
         }
         return values.get(TOOLKIT) && !own.isEmpty() ? isolation.withDockerOption("gpus", uuids) : isolation;
+    }
+
+    /** Returns the task's own value of the CUDA variable, if that selects only among its GPUs. */
+    private Optional<String> selection(Launch launch, List<Gpu> own) {
+        var task = launch.config().task();
+        var allowed = new ArrayList<>(List.of("", "-1"));
+        own.forEach(gpu -> allowed.add(gpu.uuid()));
+        if (launch.config().hasImage() || values.get(HIDE)) {
+            // CUDA numbers the devices that it can open.
+            IntStream.range(0, own.size()).forEach(index -> allowed.add(Integer.toString(index)));
+        }
+        return task.container().stream()
+                .flatMap(container -> container.parameters().stream())
+                .filter(parameter -> parameter.key().equals("env") && parameter.value().startsWith(CUDA_DEVICES + "="))
+                .map(parameter -> parameter.value().substring(CUDA_DEVICES.length() + 1))
+                .reduce((earlier, later) -> later)
+                .or(() -> Optional.ofNullable(task.command().environment().get(CUDA_DEVICES)))
+                .filter(value -> allowed.containsAll(List.of(value.split(",", -1))));
+    }
+
+    /** Returns the setting through which a container would get the device of another task's GPU. */
+    private Optional<String> otherGpuAccess(Launch launch, List<Gpu> own) {
+        var container = launch.config().task().container().orElseThrow();
+        var others = scan().stream()
+                .filter(gpu -> gpu.problem().isEmpty() && !own.contains(gpu))
+                .map(gpu -> resolved(gpu.device()))
+                .toList();
+        if (!others.isEmpty() && DockerOptions.isPrivileged(container)) {
+            return Optional.of("privileged");
+        }
+        // Docker follows links, and takes a directory for all devices in it.
+        return container.parameters().stream()
+                .filter(parameter -> parameter.key().equals("device"))
+                .map(parameter -> parameter.value().split(":", -1)[0])
+                .filter(path -> others.stream().anyMatch(other -> other.startsWith(resolved(Path.of(path)))))
+                .findFirst()
+                .map(path -> "device=" + path);
+    }
+
+    private static Path resolved(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path;
+        }
     }
 
     private List<Gpu> scan() {

@@ -101,7 +101,7 @@ public final class SandboxIsolator implements Isolator, Configurable {
     @Override
     public Preparation prepare(Launch launch) {
         if (launch.config().hasImage()) {
-            return restrictsDocker ? restrictContainer(launch) : launch.unchanged();
+            return restrictsDocker ? new ContainerRestrictions(bubblewrap.writable()).apply(launch) : launch.unchanged();
         }
         try {
             return launch.unchanged().withExecPrefix(bubblewrap.prefix(launch));
@@ -114,16 +114,5 @@ public final class SandboxIsolator implements Isolator, Configurable {
 
     private static String missing(NoSuchFileException cause) {
         return "Cannot create a sandbox: '%s' does not exist. Create it on the host.".formatted(cause.getFile());
-    }
-
-    private static Preparation restrictContainer(Launch launch) {
-        if (launch.config().task().container().orElseThrow().privileged()) {
-            return new Preparation.Refused("Cannot sandbox a privileged container. Remove 'privileged' from the task.");
-        }
-        return launch.unchanged()
-                .withDockerOption("read-only", "true")
-                .withDockerOption("tmpfs", "/tmp")
-                .withDockerOption("cap-drop", "ALL")
-                .withDockerOption("security-opt", "no-new-privileges");
     }
 }

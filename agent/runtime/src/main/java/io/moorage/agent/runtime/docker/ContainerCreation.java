@@ -4,7 +4,6 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.InternetProtocol;
-import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.RestartPolicy;
 import io.moorage.api.CommandInfo;
@@ -31,7 +30,7 @@ final class ContainerCreation {
     /** An engine takes no less. */
     private static final long MEM_BYTES_MIN = 6L << 20;
 
-    private static final long CPU_PERIOD_MICROS = 100_000;
+    static final long CPU_PERIOD_MICROS = 100_000;
 
     private final DockerConfig config;
 
@@ -44,7 +43,7 @@ final class ContainerCreation {
      *
      * @throws IllegalArgumentException with the reason, as part of a sentence, if the task asks for what cannot or must not be
      */
-    void describe(ContainerConfig container, Isolation isolation, CreateContainerCmd create) throws IOException {
+    void describe(ContainerConfig container, Isolation isolation, LogDrivers logs, CreateContainerCmd create) throws IOException {
         if (!isolation.execPrefix().isEmpty()) {
             throw new IllegalArgumentException(
                     "an isolator requires the wrapper command %s, which may not exist in the image"
@@ -69,7 +68,12 @@ final class ContainerCreation {
         }
         limit(host, lowered(isolation.limits(), container));
         parameters.apply(create, host);
-        host.withLogConfig(logging(parameters));
+        host.withLogConfig(logs.choose(parameters, config));
+        var mode = String.valueOf(host.getNetworkMode());
+        if (!parameters.last("mac-address", "").isEmpty() && (mode.equals("host") || mode.startsWith(GroupNetworks.JOIN))) {
+            throw new IllegalArgumentException(
+                    "Docker parameter 'mac-address' needs a bridge or named network that the container does not share");
+        }
         if (RoleUser.id(Objects.requireNonNullElse(create.getUser(), "")).isPresent()) {
             // The tenant chooses the image, so a setuid program in it must not make the task root.
             var options = new ArrayList<String>(Objects.requireNonNullElse(host.getSecurityOpts(), List.of()));
@@ -88,22 +92,6 @@ final class ContainerCreation {
 
     private String name(ContainerConfig container) {
         return CustomNames.of(container).orElseGet(() -> ContainerLabels.name(config.owner(), container.containerId()));
-    }
-
-    /**
-     * Returns a log that the agent can copy to the sandbox, which gets the output even with the driver {@code none}, as in
-     * Mesos. Unlike {@code json-file}, {@code local} preserves bytes that are not UTF-8, but it takes fewer options.
-     */
-    private LogConfig logging(DockerParameters parameters) {
-        var options = parameters.pairs("log-opt");
-        var given = parameters.last("log-driver", options.isEmpty() ? "local" : "json-file");
-        var driver = given.equals("none") ? "local" : given;
-        // Docker serves the log of a remote driver from a cache.
-        var prefix = driver.equals("local") || driver.equals("json-file") ? "" : "cache-";
-        options.putIfAbsent(prefix + "compress", "false");
-        options.putIfAbsent(prefix + "max-size", Long.toString(config.logBytesMax()));
-        options.putIfAbsent(prefix + "max-file", Integer.toString(config.logFilesMax()));
-        return new LogConfig(Objects.requireNonNull(LogConfig.LoggingType.fromValue(driver)), options);
     }
 
     /** Applies the container's Docker parameters to its limits. */
@@ -211,6 +199,8 @@ final class ContainerCreation {
         }
         all.put(TOKEN, container.token());
         return all.entrySet().stream()
+                // The name A=B would set A a second time.
+                .filter(entry -> !entry.getKey().contains("=") || !all.containsKey(entry.getKey().split("=", 2)[0]))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
     }

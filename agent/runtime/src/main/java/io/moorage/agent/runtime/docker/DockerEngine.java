@@ -48,12 +48,12 @@ public final class DockerEngine implements AutoCloseable {
         var config = builder.build();
         address = config.getDockerHost();
         tls = config.getSSLConfig() != null;
-        http = new CustomNames(new ZerodepDockerHttpClient.Builder()
+        http = new CustomNames(new EndpointMacAddress(new ZerodepDockerHttpClient.Builder()
                 .dockerHost(config.getDockerHost())
                 .sslConfig(config.getSSLConfig())
                 .maxConnections(CONNECTIONS_MAX)
                 .connectionTimeout(CONNECT_MAX)
-                .build());
+                .build()));
         client = DockerClientImpl.getInstance(
                 new DockerClientConfigDelegate(config) {
                     // The default rejects valid image names and caches credentials. Each pull supplies its own.

@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -35,12 +37,18 @@ final class DockerStart {
     /** Docker's and Podman's words. */
     private static final Pattern NO_IMAGE = Pattern.compile("(?i)no such image|image not known");
 
+    /** The request is too slow for every launch, and an operator may reconfigure the engine. */
+    private static final Duration LOG_DRIVERS_KEPT = Duration.ofMinutes(1);
+
+    private record KnownDrivers(LogDrivers drivers, long atNanos) {}
+
     private final DockerEngine engine;
     private final Images images;
     private final IsolatorChain isolators;
     private final ContainerCreation creation;
     private final DockerConfig config;
     private final GroupNetworks groups;
+    private volatile @Nullable KnownDrivers knownDrivers;
 
     DockerStart(
             DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups, Images images) {
@@ -101,7 +109,7 @@ final class DockerStart {
             throws IOException, EngineUnavailableException {
         var create = engine.streams()
                 .createContainerCmd(container.task().container().orElseThrow().image());
-        creation.describe(container, isolation, create);
+        creation.describe(container, isolation, logDrivers(), create);
         ShellTermination.install(create);
         IsolatorOptions.wrap(engine, isolation.commandPrefix(), create);
         try {
@@ -110,6 +118,15 @@ final class DockerStart {
         } catch (ConflictException e) {
             return false;
         }
+    }
+
+    private LogDrivers logDrivers() throws EngineUnavailableException {
+        var known = knownDrivers;
+        if (known == null || System.nanoTime() - known.atNanos() > LOG_DRIVERS_KEPT.toNanos()) {
+            known = new KnownDrivers(LogDrivers.ask(engine), System.nanoTime());
+            knownDrivers = known;
+        }
+        return known.drivers();
     }
 
     /** What ran once is not started again. A name that is taken by nothing is an earlier try that the engine still works at. */

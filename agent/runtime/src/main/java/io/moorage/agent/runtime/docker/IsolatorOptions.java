@@ -56,7 +56,8 @@ public final class IsolatorOptions {
             gpus(host, gpus);
         }
         return Stream.concat(
-                        ofTask.stream(),
+                        ofTask.stream().filter(parameter -> isolation.dockerOptions().stream()
+                                .noneMatch(option -> ParameterConflicts.replaces(option, parameter))),
                         isolation.dockerOptions().stream()
                                 .filter(option -> !option.key().equals(GPUS)))
                 .toList();

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param caps the limits that extensions lowered, which also apply when an executor grows
  * @param commandPrefix the wrapper of the task's command, which also wraps exec commands
  * @param modified whether an extension added more than variables and limits
+ * @param variables those that extensions set; their values may be secret and are not recorded
  */
 record Checkpoint(
         Map<String, List<String>> units,
@@ -20,8 +21,9 @@ record Checkpoint(
         List<String> watchers,
         TaskLimits caps,
         List<String> commandPrefix,
-        boolean modified) {
-    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE, List.of(), false);
+        boolean modified,
+        IsolatorVariables variables) {
+    static final Checkpoint EMPTY = new Checkpoint(Map.of(), "", List.of(), TaskLimits.NONE, List.of(), false, IsolatorVariables.NONE);
 
     Checkpoint {
         units = Map.copyOf(units);

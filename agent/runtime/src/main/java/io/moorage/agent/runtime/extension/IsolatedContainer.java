@@ -66,9 +66,19 @@ final class IsolatedContainer {
         return checkpoint.commandPrefix();
     }
 
+    IsolatorVariables variables() {
+        return checkpoint.variables();
+    }
+
+    /** Returns the configuration for the runtime, in which the task overrides no variable of an extension. */
+    ContainerConfig enforcedConfig() {
+        return isolation.map(prepared -> IsolatorVariables.enforce(prepared, config)).orElse(config);
+    }
+
     /** Returns whether a command on the host would escape the container's isolation, or miss its network, volumes or secrets. */
     boolean differsFromHost() {
         return checkpoint.modified()
+                || variables().anyIn(config.environment())
                 || !config.task().secrets().isEmpty()
                 || !config.task().secretFiles().isEmpty()
                 || !config.networks().isEmpty()

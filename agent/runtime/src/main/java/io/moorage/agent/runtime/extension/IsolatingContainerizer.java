@@ -89,7 +89,7 @@ final class IsolatingContainerizer implements Containerizer {
         var id = container.config().containerId();
         try {
             prepareUnlessKilled(container, active);
-            return launchUnlessKilled(container.config());
+            return launchUnlessKilled(container.enforcedConfig());
         } catch (ExtensionException | IOException | RuntimeException e) {
             var cause = String.valueOf(e.getMessage());
             var message =
@@ -261,6 +261,6 @@ final class IsolatingContainerizer implements Containerizer {
         }
         var argv = new ArrayList<>(steps.container.commandPrefix());
         argv.addAll(request.argv());
-        return runtime.exec(container, pid, new ExecRequest(argv, request.environment(), request.terminal()));
+        return runtime.exec(container, pid, new ExecRequest(argv, steps.container.variables().removeFrom(request.environment()), request.terminal()));
     }
 }

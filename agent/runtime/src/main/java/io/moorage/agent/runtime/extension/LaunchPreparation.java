@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.agent.runtime.docker.ParameterConflicts;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.docker.IsolatorOptions;
 import io.moorage.api.TaskLimits;
@@ -61,7 +62,8 @@ final class LaunchPreparation {
                 watchers,
                 new TaskLimits(lowered(Limits::cpuThousandths), lowered(Limits::memBytes)),
                 combined.commandPrefix(),
-                !combined.equals(Isolation.environment(combined.environment(), combined.limits())));
+                !combined.equals(Isolation.environment(combined.environment(), combined.limits())),
+                IsolatorVariables.of(combined));
     }
 
     private Optional<Long> lowered(Function<Limits, OptionalLong> limit) {
@@ -91,6 +93,11 @@ final class LaunchPreparation {
                     throw new ExtensionException(
                             "%s returned an invalid result from %s(): %s".formatted(extension, method, e.getMessage()),
                             e);
+                }
+                var conflict = initial.config().task().container().filter(info -> initial.config().hasImage())
+                        .flatMap(info -> ParameterConflicts.find(info, isolation, launch.limits()));
+                if (conflict.isPresent()) {
+                    throw new ExtensionException("%s rejected the task: %s".formatted(extension, conflict.get()));
                 }
             }
         }

@@ -1,5 +1,8 @@
 package io.moorage.agent.runtime.docker;
 
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,6 +89,56 @@ class DockerIsolationTest {
 
         assertThat(agent.output(shell("").command(command).container(Optional.of(IMAGE))))
                 .containsExactly("variable wrapped", "mounted", "900", "isolated", "77");
+    }
+
+    @Test
+    void shouldKeepWhatAnIsolatorSetsWhateverTheTaskSets() throws Exception {
+        agent.put(
+                "test",
+                launch -> launch.unchanged()
+                        .withVariable("A", "a")
+                        .withVariable("B", "b")
+                        .withDockerOption("read-only", "true")
+                        .withDockerOption("user", "77")
+                        .withDockerOption("dns", "192.0.2.1")
+                        .withDockerOption("ulimit", "nofile=99")
+                        .withDockerOption("cap-drop", "NET_RAW"));
+        var parameters = DockerParametersTest.parse(
+                "env=B=own", "read-only=false", "user=0", "dns=192.0.2.2", "ulimit=nofile=999", "cap-add=CHOWN");
+        var script = "echo $A $B $C; id -u; grep nameserver /etc/resolv.conf; ulimit -n; grep -c ' / .* ro,' /proc/mounts";
+        var task = shell("")
+                .command(CommandInfo.shell(script, Map.of("A", "own", "A=all,", "", "C", "c")))
+                .container(Optional.of(DockerContainerizerTest.container(ContainerInfo.Network.NONE, parameters)));
+
+        assertThat(agent.output(task)).containsExactly("a b c", "77", "nameserver 192.0.2.1", "99", "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "privileged=true",
+                "cap-add=cap_net_raw",
+                "pids-limit=-1",
+                "memory-swap=-1",
+                "cpu-quota=90000",
+                "cpu-period=1000",
+                "tmpfs=/config/sub",
+                "volume=/srv:/config",
+                "mount=source=v,target=/config"
+            })
+    void shouldFailATaskWhoseParameterWouldUndoAnIsolator(String parameter) throws Exception {
+        var limits = new Limits(OptionalLong.empty(), OptionalLong.of(8 << 20), OptionalLong.of(9), OptionalLong.of(50));
+        agent.put(
+                "test",
+                launch -> launch.unchanged()
+                        .withLimits(limits)
+                        .withMount(new Mount(directory.toString(), "/config", true))
+                        .withDockerOption("cap-drop", "NET_RAW"));
+        var container =
+                DockerContainerizerTest.container(ContainerInfo.Network.NONE, DockerParametersTest.parse(parameter));
+
+        assertThat(agent.failure(shell(":").container(Optional.of(container))))
+                .contains("isolator 'test'", "'" + parameter + "' would undo");
     }
 
     @Test

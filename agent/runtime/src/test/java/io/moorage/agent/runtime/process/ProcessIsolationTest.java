@@ -90,6 +90,27 @@ class ProcessIsolationTest {
     }
 
     @Test
+    void shouldKeepAnIsolatorsVariableInTheTaskAndItsChecks() throws Exception {
+        agent.put("test", launch -> launch.unchanged().withVariable("SEAT", "assigned"));
+        var other = Map.of("SEAT", "other");
+        assertThat(agent.output(shell("").command(CommandInfo.shell("echo $SEAT", other))))
+                .containsExactly("assigned");
+
+        for (var ofTask : List.of(other, Map.<String, String>of())) {
+            var id = agent.launch(shell("").command(CommandInfo.shell("touch up; exec sleep 600", ofTask)));
+            agent.events.started(id);
+            Await.until("the command runs", () -> Files.exists(agent.sandbox(id).resolve("up")));
+            var check = CommandInfo.shell("test $SEAT = assigned", ofTask.isEmpty() ? other : Map.of());
+
+            var result = agent.plugins.probes().run(agent.launched.getLast(), check, Duration.ofSeconds(60));
+
+            assertThat(result.problem()).isEmpty();
+            agent.runtime.signal(id, 9);
+            agent.events.exited(id);
+        }
+    }
+
+    @Test
     void shouldStartInNamedNetworkOnlyIfIsolatorClaimsIt() throws Exception {
         var task = shell("echo $MESOS_CONTAINER_IP")
                 .container(Optional.of(ContainerInfo.process(List.of(), List.of(NamedNetwork.of("blue")), List.of())));
