@@ -102,7 +102,9 @@ class TaskSettingsTest {
         // given
         var modprobe = files.resolve("modprobe");
         var plugin = gpus(modprobe.toString());
-        assertThat(plugin.units(HOST)).hasSize(2).allMatch(unit -> unit.problem().isPresent());
+        assertThat(plugin.units(HOST))
+                .hasSize(2)
+                .allMatch(unit -> unit.problem().isPresent());
         assertThat(plugin.problem().orElseThrow()).contains("nvidia-uvm", "is it installed?");
 
         // when
@@ -110,7 +112,9 @@ class TaskSettingsTest {
         Files.setAttribute(modprobe, "unix:mode", 0755);
 
         // then
-        assertThat(plugin.units(HOST)).hasSize(2).allMatch(unit -> unit.problem().isEmpty());
+        assertThat(plugin.units(HOST))
+                .hasSize(2)
+                .allMatch(unit -> unit.problem().isEmpty());
         assertThat(plugin.problem()).isEmpty();
         assertThat(files.resolve("nvidia-uvm")).hasContent("-u -c 0");
     }

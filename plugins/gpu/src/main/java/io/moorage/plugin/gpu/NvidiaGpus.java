@@ -1,8 +1,6 @@
 package io.moorage.plugin.gpu;
 
 import io.moorage.api.DockerOptions;
-import java.util.stream.IntStream;
-import java.util.ArrayList;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
@@ -20,10 +18,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.pf4j.Extension;
 
@@ -40,8 +40,8 @@ public final class NvidiaGpus implements ResourceType, Isolator, Configurable {
     private static final Setting<Boolean> HIDE = Setting.flag(
                     "hide", "whether to hide other GPUs from tasks, which needs root")
             .withDefault("true");
-    private static final Setting<String> MODPROBE = Setting.text("modprobe", "the program that creates nvidia-uvm")
-            .withDefault("nvidia-modprobe");
+    private static final Setting<String> MODPROBE =
+            Setting.text("modprobe", "the program that creates nvidia-uvm").withDefault("nvidia-modprobe");
     private static final List<Setting<?>> SETTINGS = List.of(DRIVER, DEVICES, TOOLKIT, HIDE, MODPROBE);
     private static final String CUDA_DEVICES = "CUDA_VISIBLE_DEVICES";
     private static final List<String> CONTROL_DEVICES = List.of("nvidiactl", "nvidia-uvm", "nvidia-uvm-tools");
@@ -133,7 +133,8 @@ public final class NvidiaGpus implements ResourceType, Isolator, Configurable {
         }
         return task.container().stream()
                 .flatMap(container -> container.parameters().stream())
-                .filter(parameter -> parameter.key().equals("env") && parameter.value().startsWith(CUDA_DEVICES + "="))
+                .filter(parameter ->
+                        parameter.key().equals("env") && parameter.value().startsWith(CUDA_DEVICES + "="))
                 .map(parameter -> parameter.value().substring(CUDA_DEVICES.length() + 1))
                 .reduce((earlier, later) -> later)
                 .or(() -> Optional.ofNullable(task.command().environment().get(CUDA_DEVICES)))

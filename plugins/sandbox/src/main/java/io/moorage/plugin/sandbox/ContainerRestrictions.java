@@ -52,7 +52,9 @@ record ContainerRestrictions(List<Path> writable) {
                     case "volumes-from" -> "mounts the files of another container";
                     case "security-opt" -> UNCONFINED.matcher(value).matches() ? "turns off a protection" : null;
                     case "device" ->
-                        writable.stream().anyMatch(Path.of(value.split(":", -1)[0]).normalize()::startsWith)
+                        writable.stream()
+                                        .anyMatch(
+                                                Path.of(value.split(":", -1)[0]).normalize()::startsWith)
                                 ? null
                                 : "names a device that is not in the plugin's setting 'writable'";
                     default -> null;
@@ -64,7 +66,9 @@ record ContainerRestrictions(List<Path> writable) {
         return container.parameters().stream()
                 .filter(parameter -> parameter.key().equals("tmpfs"))
                 .map(parameter -> parameter.value().split(":", 2))
-                .filter(parts -> parts.length == 2 && !parts[1].isEmpty() && Path.of(parts[0]).equals(TMP))
+                .filter(parts -> parts.length == 2
+                        && !parts[1].isEmpty()
+                        && Path.of(parts[0]).equals(TMP))
                 .map(parts -> "exec," + parts[1])
                 .reduce("exec", (earlier, later) -> later);
     }

@@ -101,7 +101,9 @@ public final class SandboxIsolator implements Isolator, Configurable {
     @Override
     public Preparation prepare(Launch launch) {
         if (launch.config().hasImage()) {
-            return restrictsDocker ? new ContainerRestrictions(bubblewrap.writable()).apply(launch) : launch.unchanged();
+            return restrictsDocker
+                    ? new ContainerRestrictions(bubblewrap.writable()).apply(launch)
+                    : launch.unchanged();
         }
         try {
             return launch.unchanged().withExecPrefix(bubblewrap.prefix(launch));

@@ -43,7 +43,8 @@ final class ContainerCreation {
      *
      * @throws IllegalArgumentException with the reason, as part of a sentence, if the task asks for what cannot or must not be
      */
-    void describe(ContainerConfig container, Isolation isolation, LogDrivers logs, CreateContainerCmd create) throws IOException {
+    void describe(ContainerConfig container, Isolation isolation, LogDrivers logs, CreateContainerCmd create)
+            throws IOException {
         if (!isolation.execPrefix().isEmpty()) {
             throw new IllegalArgumentException(
                     "an isolator requires the wrapper command %s, which may not exist in the image"
@@ -70,7 +71,8 @@ final class ContainerCreation {
         parameters.apply(create, host);
         host.withLogConfig(logs.choose(parameters, config));
         var mode = String.valueOf(host.getNetworkMode());
-        if (!parameters.last("mac-address", "").isEmpty() && (mode.equals("host") || mode.startsWith(GroupNetworks.JOIN))) {
+        if (!parameters.last("mac-address", "").isEmpty()
+                && (mode.equals("host") || mode.startsWith(GroupNetworks.JOIN))) {
             throw new IllegalArgumentException(
                     "Docker parameter 'mac-address' needs a bridge or named network that the container does not share");
         }
@@ -200,7 +202,8 @@ final class ContainerCreation {
         all.put(TOKEN, container.token());
         return all.entrySet().stream()
                 // The name A=B would set A a second time.
-                .filter(entry -> !entry.getKey().contains("=") || !all.containsKey(entry.getKey().split("=", 2)[0]))
+                .filter(entry -> !entry.getKey().contains("=")
+                        || !all.containsKey(entry.getKey().split("=", 2)[0]))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
     }

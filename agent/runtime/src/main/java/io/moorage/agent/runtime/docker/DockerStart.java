@@ -1,7 +1,5 @@
 package io.moorage.agent.runtime.docker;
 
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -15,7 +13,9 @@ import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Creates and starts one container. Blocks; used by several threads. */
 final class DockerStart {

@@ -19,7 +19,10 @@ record EndpointMacAddress(DockerHttpClient engine) implements DockerHttpClient {
         var body = request.bodyBytes();
         return engine.execute(
                 body != null && request.path().startsWith("/containers/create")
-                        ? Request.builder().from(request).bodyBytes(complete(body)).build()
+                        ? Request.builder()
+                                .from(request)
+                                .bodyBytes(complete(body))
+                                .build()
                         : request);
     }
 

@@ -56,8 +56,9 @@ public final class IsolatorOptions {
             gpus(host, gpus);
         }
         return Stream.concat(
-                        ofTask.stream().filter(parameter -> isolation.dockerOptions().stream()
-                                .noneMatch(option -> ParameterConflicts.replaces(option, parameter))),
+                        ofTask.stream()
+                                .filter(parameter -> isolation.dockerOptions().stream()
+                                        .noneMatch(option -> ParameterConflicts.replaces(option, parameter))),
                         isolation.dockerOptions().stream()
                                 .filter(option -> !option.key().equals(GPUS)))
                 .toList();

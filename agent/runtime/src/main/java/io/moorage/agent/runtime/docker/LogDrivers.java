@@ -37,13 +37,16 @@ record LogDrivers(String file, boolean siteDefault) {
     }
 
     static LogDrivers of(JsonNode info) {
-        if (info.at("/Plugins/Log").valueStream().noneMatch(name -> name.asText().equals(LOCAL))) {
+        if (info.at("/Plugins/Log")
+                .valueStream()
+                .noneMatch(name -> name.asText().equals(LOCAL))) {
             return new LogDrivers(JSON_FILE, false);
         }
         var major = info.path("ServerVersion").asText().replaceFirst("\\D.*", "");
         boolean caches = major.isEmpty() || Long.parseLong(major) >= CACHE_SINCE;
         var configured = info.path("LoggingDriver").asText();
-        return new LogDrivers(LOCAL, caches && !Set.of("", "none", LOCAL, JSON_FILE).contains(configured));
+        return new LogDrivers(
+                LOCAL, caches && !Set.of("", "none", LOCAL, JSON_FILE).contains(configured));
     }
 
     LogConfig choose(DockerParameters parameters, DockerConfig config) {

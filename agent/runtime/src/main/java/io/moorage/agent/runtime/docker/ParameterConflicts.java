@@ -61,7 +61,8 @@ public final class ParameterConflicts {
     }
 
     private static boolean privileged(ContainerInfo task, Isolation isolation) {
-        return DockerOptions.value(isolation.dockerOptions(), "privileged").isEmpty() && DockerOptions.isPrivileged(task);
+        return DockerOptions.value(isolation.dockerOptions(), "privileged").isEmpty()
+                && DockerOptions.isPrivileged(task);
     }
 
     private static Optional<String> undone(Parameter parameter, Isolation isolation, Limits before) {
@@ -83,7 +84,11 @@ public final class ParameterConflicts {
             case "memory-swap" -> exceeds(DockerOptions.bytes(value), before.memBytes(), after.memBytes(), "memory");
             // With the agent's period of 100 ms, a thousandth of a CPU is a quota of 100 microseconds.
             case "cpu-quota" ->
-                exceeds(Math.ceilDiv(Long.parseLong(value), 100), before.cpuThousandths(), after.cpuThousandths(), "CPU");
+                exceeds(
+                        Math.ceilDiv(Long.parseLong(value), 100),
+                        before.cpuThousandths(),
+                        after.cpuThousandths(),
+                        "CPU");
             case "cpu-period" ->
                 Long.parseLong(value) < ContainerCreation.CPU_PERIOD_MICROS
                         ? exceeds(Long.MAX_VALUE, before.cpuThousandths(), after.cpuThousandths(), "CPU")
@@ -97,7 +102,9 @@ public final class ParameterConflicts {
 
     /** Docker takes values below 1 as no limit. */
     private static Optional<String> exceeds(long wanted, OptionalLong before, OptionalLong after, String kind) {
-        return after.isPresent() && after.getAsLong() < before.orElse(Long.MAX_VALUE) && (wanted < 1 || wanted > after.getAsLong())
+        return after.isPresent()
+                        && after.getAsLong() < before.orElse(Long.MAX_VALUE)
+                        && (wanted < 1 || wanted > after.getAsLong())
                 ? Optional.of("the isolator's %s limit".formatted(kind))
                 : Optional.empty();
     }

@@ -31,7 +31,8 @@ record CheckpointFiles(Path directory) {
         checkpoint.caps().memBytes().ifPresent(cap -> properties.setProperty("memBytes", cap.toString()));
         properties.setProperty("commandPrefix", String.join("\0", checkpoint.commandPrefix()));
         properties.setProperty("modified", Boolean.toString(checkpoint.modified()));
-        properties.setProperty("variables", String.join("\0", checkpoint.variables().names()));
+        properties.setProperty(
+                "variables", String.join("\0", checkpoint.variables().names()));
         var temporary = Files.createDirectories(directory).resolve(id.value() + ".tmp");
         try (var out = Files.newOutputStream(temporary)) {
             properties.store(out, null);
@@ -71,7 +72,7 @@ record CheckpointFiles(Path directory) {
                 caps,
                 prefix.isEmpty() ? List.of() : List.of(prefix.split("\0", -1)),
                 Boolean.parseBoolean(properties.getProperty("modified")),
- new IsolatorVariables(variables.isEmpty() ? Set.of() : Set.copyOf(List.of(variables.split("\0", -1)))));
+                new IsolatorVariables(variables.isEmpty() ? Set.of() : Set.copyOf(List.of(variables.split("\0", -1)))));
     }
 
     private static List<String> list(Properties properties, String key) {

@@ -261,6 +261,10 @@ final class IsolatingContainerizer implements Containerizer {
         }
         var argv = new ArrayList<>(steps.container.commandPrefix());
         argv.addAll(request.argv());
-        return runtime.exec(container, pid, new ExecRequest(argv, steps.container.variables().removeFrom(request.environment()), request.terminal()));
+        return runtime.exec(
+                container,
+                pid,
+                new ExecRequest(
+                        argv, steps.container.variables().removeFrom(request.environment()), request.terminal()));
     }
 }

@@ -44,12 +44,20 @@ record IsolatorVariables(Set<String> names) {
         var own = enforced.removeFrom(command.environment());
         own.putAll(replaced);
         var all = new TreeMap<>(config.environment());
-        all.keySet().removeAll(command.environment().keySet().stream().filter(enforced::covers).toList());
+        all.keySet()
+                .removeAll(command.environment().keySet().stream()
+                        .filter(enforced::covers)
+                        .toList());
         all.putAll(replaced);
         return config.withEnvironment(all)
                 .withTask(config.task().toBuilder()
                         .command(new CommandInfo(
-                                command.shell(), command.value(), command.arguments(), own, command.uris(), command.user()))
+                                command.shell(),
+                                command.value(),
+                                command.arguments(),
+                                own,
+                                command.uris(),
+                                command.user()))
                         .container(config.task().container().map(enforced::removeFrom))
                         .build());
     }

@@ -1,8 +1,8 @@
 package io.moorage.agent.runtime.extension;
 
-import io.moorage.agent.runtime.docker.ParameterConflicts;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.docker.IsolatorOptions;
+import io.moorage.agent.runtime.docker.ParameterConflicts;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limits;
@@ -94,7 +94,10 @@ final class LaunchPreparation {
                             "%s returned an invalid result from %s(): %s".formatted(extension, method, e.getMessage()),
                             e);
                 }
-                var conflict = initial.config().task().container().filter(info -> initial.config().hasImage())
+                var conflict = initial.config()
+                        .task()
+                        .container()
+                        .filter(info -> initial.config().hasImage())
                         .flatMap(info -> ParameterConflicts.find(info, isolation, launch.limits()));
                 if (conflict.isPresent()) {
                     throw new ExtensionException("%s rejected the task: %s".formatted(extension, conflict.get()));

@@ -73,7 +73,9 @@ public final class PluginIsolation {
         var onHost = new SandboxCommands(users);
         return (config, command, timeout) -> {
             var container = containers.get(config.containerId());
-            if (container != null && !container.differsFromHost() && !container.variables().anyIn(command.environment())) {
+            if (container != null
+                    && !container.differsFromHost()
+                    && !container.variables().anyIn(command.environment())) {
                 return onHost.run(config, command, timeout);
             }
             var runtime = runtimes.stream()

@@ -1,8 +1,5 @@
 package io.moorage.agent.runtime.docker;
 
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -32,6 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plugin isolators and named networks with a real engine. */
 @Tag("docker")
@@ -105,7 +105,8 @@ class DockerIsolationTest {
                         .withDockerOption("cap-drop", "NET_RAW"));
         var parameters = DockerParametersTest.parse(
                 "env=B=own", "read-only=false", "user=0", "dns=192.0.2.2", "ulimit=nofile=999", "cap-add=CHOWN");
-        var script = "echo $A $B $C; id -u; grep nameserver /etc/resolv.conf; ulimit -n; grep -c ' / .* ro,' /proc/mounts";
+        var script =
+                "echo $A $B $C; id -u; grep nameserver /etc/resolv.conf; ulimit -n; grep -c ' / .* ro,' /proc/mounts";
         var task = shell("")
                 .command(CommandInfo.shell(script, Map.of("A", "own", "A=all,", "", "C", "c")))
                 .container(Optional.of(DockerContainerizerTest.container(ContainerInfo.Network.NONE, parameters)));
@@ -127,7 +128,8 @@ class DockerIsolationTest {
                 "mount=source=v,target=/config"
             })
     void shouldFailATaskWhoseParameterWouldUndoAnIsolator(String parameter) throws Exception {
-        var limits = new Limits(OptionalLong.empty(), OptionalLong.of(8 << 20), OptionalLong.of(9), OptionalLong.of(50));
+        var limits =
+                new Limits(OptionalLong.empty(), OptionalLong.of(8 << 20), OptionalLong.of(9), OptionalLong.of(50));
         agent.put(
                 "test",
                 launch -> launch.unchanged()
