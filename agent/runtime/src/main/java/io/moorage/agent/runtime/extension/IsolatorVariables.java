@@ -36,11 +36,11 @@ record IsolatorVariables(Set<String> names) {
             return config;
         }
         var command = config.task().command();
-        var replaced = command.environment().keySet().stream()
-                .map(IsolatorVariables::name)
-                .filter(enforced.names::contains)
-                .distinct()
-                .collect(Collectors.toMap(name -> name, isolation.environment()::get));
+        var replaced = new TreeMap<>(isolation.environment());
+        replaced.keySet()
+                .retainAll(command.environment().keySet().stream()
+                        .map(IsolatorVariables::name)
+                        .collect(Collectors.toSet()));
         var own = enforced.removeFrom(command.environment());
         own.putAll(replaced);
         var all = new TreeMap<>(config.environment());
