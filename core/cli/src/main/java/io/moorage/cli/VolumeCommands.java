@@ -55,6 +55,14 @@ record VolumeCommands(Verb verb, MasterClient master) {
     void restore(String source, Optional<String> target) {
         var failure = "Cannot restore '%s'.".formatted(source);
         var volumes = select(source, failure);
+        // Otherwise repeating the command would swap the restored data out again.
+        if (volumes.stream().noneMatch(volume -> text(volume, "id").equals(source))) {
+            volumes.removeIf(volume -> volume.path("replaced").asBoolean());
+        }
+        if (volumes.isEmpty()) {
+            throw FailedException.refused(
+                    failure, "Its only kept volumes were replaced by a restore. Specify a volume ID.", SEE_LIST);
+        }
         var newest = volumes.stream()
                 .map(volume -> text(volume, "detachedAt"))
                 .max(Comparator.comparing(at -> Words.instant(at).orElse(Instant.MIN)));

@@ -42,6 +42,25 @@ class WorkloadPageTest extends DetailPageTest {
     }
 
     @Test
+    void shouldRestoreAndDeleteTheKeptVolumeOfAService() throws IOException {
+        var list = "/moorage/v1/lists/volumes";
+        up.post(json("""
+                {'id':'/db','cmd':'exec sleep 3600',%s,
+                 'container':{'volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':8}}]}}""".formatted(SMALL)));
+        up.await("the volume is in use", () -> up.get(list).at("/counts/in-use").asInt() == 1);
+        var id = up.get(list).at("/items/0/id").asText();
+        up.delete("/v2/apps/db");
+        visit("/volumes");
+        assertThat(row(id)).containsText("kept");
+
+        submit("Restore " + id, "Restore volume");
+        up.await("it waits for the app", () -> up.get(list).at("/items/0/adoptable").asBoolean());
+
+        submit("Delete " + id, "Delete data");
+        up.await("the data is deleted", () -> volumes() == 0);
+    }
+
+    @Test
     void shouldSearchSortAndPageComponents() throws IOException {
         engine(
                 "wide",

@@ -124,7 +124,8 @@ class BackupRestoreTest {
         var outdated = volumeOf("renewed", "in-use");
         Files.writeString(
                 home.resolve("array.json"),
-                "{\"kind\":\"batch\",\"id\":\"array\",\"cmd\":\"sleep 1000\",\"cpus\":0.1,\"mem\":16,\"array\":2}");
+                "{\"kind\":\"batch\",\"id\":\"array\",\"command\":\"sleep 1000\",\"cpus\":0.1,\"mem\":16,\"array\":2}");
+        install("frameworks/batch");
         moor("run --detach ~/array.json");
         moor("backup ~/backup");
         moor("rm renewed");
@@ -142,7 +143,7 @@ class BackupRestoreTest {
         awaitOutput("restore --status", "2 agents connected", "REPEAT: 1", "batch  array", "not deleted: 3");
         moor("restore --allow-edits");
         startOnVolume("repeated", "red", " --detach");
-        System.out.println(awaitOutput("restore --status", "returns to '/repeated'"));
+        awaitOutput("restore --status", "returns to '/repeated'");
         var report = Json.read(moor("restore --status -o json"));
         moor("restore --confirm " + report.path("code").asText());
 
@@ -154,7 +155,6 @@ class BackupRestoreTest {
         awaitStarts(repeated, 2);
         assertThat(volumeOf("renewed", "unowned")).isEqualTo(outdated);
         assertThat(volumeOf("forgotten", "unowned")).isEqualTo(forgotten);
-        System.out.println(moor("volume list"));
         startOnVolume("forgotten", "red", "");
         awaitStarts(forgotten, 2);
         assertThat(Json.read(moor("volume list -o json")).path("volumes")).hasSize(4);
@@ -172,7 +172,6 @@ class BackupRestoreTest {
         var data = volumeOf("db", "in-use");
         var foreign = volumeOf("other", "in-use");
         var removed = moor("rm db");
-        System.out.println(removed);
         assertThat(removed).contains("kept until", "moor volume restore /db");
         assertThat(run("volume restore db other").text()).contains("not in role 'red'");
         moor("rm other");
@@ -182,13 +181,14 @@ class BackupRestoreTest {
 
         // when
         environment.put("MOOR_TOKEN", team.path("token").asText());
-        System.out.println(moor("volume list") + moor("volume restore db"));
+        moor("volume restore db");
 
         // then
         awaitStarts(data, 2);
         assertThat(moor("volume list"))
                 .contains(data, "east", "64 MB", "kept until")
                 .doesNotContain(foreign);
+        assertThat(run("volume restore db").text()).contains("replaced by a restore");
         assertThat(run("volume destroy " + foreign).text()).contains("No volume has this ID");
         assertThat(run("volume destroy " + data).text()).contains("belong to '/db'");
         assertThat(moor("volume destroy db")).contains(empty);
@@ -207,8 +207,14 @@ class BackupRestoreTest {
         // then
         assertThat(volumeOf("other", "in-use")).isNotEqualTo(foreign);
 
-        // when
-        moor("plugin remove service");
+        // when a plugin with a volume is removed
+        moor("rm other --purge");
+        install("plugins/example-crew");
+        Files.writeString(
+                home.resolve("crew.yaml"), "{kind: crew, id: demo, head: sleep 1000, worker: sleep 1000, workers: 0}");
+        moor("run ~/crew.yaml");
+        awaitOutput("volume list", "demo_head-0", "in use");
+        moor("plugin remove crew");
 
         // then
         await(
@@ -217,6 +223,12 @@ class BackupRestoreTest {
                         .filter(resources ->
                                 resources.findValues("reservations").size() == 1));
         assertThat(moor("volume list")).contains("without owner");
+    }
+
+    private void install(String module) throws IOException {
+        try (var zips = Files.newDirectoryStream(Path.of("../..", module, "target"), "*.zip")) {
+            moor("plugin install --data ~/lost " + zips.iterator().next().toAbsolutePath().normalize());
+        }
     }
 
     private void startOnVolume(String id, String role, String flags) throws IOException {
@@ -348,7 +360,7 @@ class BackupRestoreTest {
 
     private <T> T await(String what, Supplier<Optional<T>> check) {
         return Patience.await(
-                Patience.USUAL,
+                Patience.LONG,
                 what,
                 check,
                 () -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")));

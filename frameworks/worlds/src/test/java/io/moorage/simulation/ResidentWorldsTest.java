@@ -2,6 +2,10 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.moorage.workload.volume.VolumeInventory;
+import io.moorage.workload.volume.VolumeSpec;
+import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.api.Resources;
 import io.moorage.api.settings.Settings;
 import io.moorage.service.ServiceSchedulerFactory;
@@ -247,6 +251,59 @@ class ResidentWorldsTest {
         send("PUT", DB, "{'instances':1}");
 
         assertThat(usedVolumes()).hasSize(1).isEqualTo(current);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // restoring, the known volume is active, the found one is active, the found one takes over
+        "true, false, false, true",
+        "true, true, true, true",
+        "true, true, false, false",
+        "false, true, true, false"
+    })
+    void shouldChooseBetweenTwoVolumesOfOneInstance(
+            boolean restoring, boolean knownActive, boolean foundActive, boolean takesOver) {
+        send("PUT", DB, APP.replace("'instances':2", "'instances':1"));
+        var known = usedBinding();
+        var found = new VolumeInventory.Found(
+                "db_0-0123456789abcdef",
+                "db#0",
+                PersistentVolumes.DEFAULT_ROLE,
+                cluster.agents().getFirst().id(),
+                "a",
+                1,
+                List.of(new VolumeSpec("data", 64)));
+        var active = Set.of(knownActive ? known : "x", foundActive ? found.id() : "y");
+
+        report(new VolumeInventory(restoring, true, Set.of(), active, List.of(found)));
+
+        assertThat(cluster.get(VOLUMES + "list").json().path("bindings"))
+                .filteredOn(binding -> binding.path("status").asText().equals("unowned"))
+                .extracting(binding -> binding.path("id").asText())
+                .containsExactly(takesOver ? known : found.id());
+        // The found volume is never offered, so an instance that has to use it waits.
+        assertThat(cluster.tasks()).hasSize(takesOver ? 0 : 1);
+        assertThat(volumesOnDisk()).containsExactly(known + ".0");
+    }
+
+    @Test
+    void shouldReplaceAMissingVolumeOnlyWhenNoAgentCanHaveItsSuccessor() {
+        send("PUT", DB, APP.replace("'instances':2", "'instances':1"));
+        var known = usedBinding();
+
+        report(new VolumeInventory(false, false, Set.of(known), Set.of(), List.of()));
+        assertThat(usedBinding()).isEqualTo(known);
+
+        report(new VolumeInventory(false, true, Set.of(known), Set.of(), List.of()));
+        assertThat(usedBinding()).isNotEqualTo(known);
+    }
+
+    private void report(VolumeInventory inventory) {
+        send("POST", VOLUMES + "inventory", inventory.toJson().toString());
+    }
+
+    private String usedBinding() {
+        return VolumeNames.bindingId(usedVolumes().iterator().next()).orElseThrow();
     }
 
     private static String naming(Set<String> volumes, String workload) {
