@@ -54,7 +54,9 @@ class WorkloadPageTest extends DetailPageTest {
         assertThat(row(id)).containsText("kept");
 
         submit("Restore " + id, "Restore volume");
-        up.await("it waits for the app", () -> up.get(list).at("/items/0/adoptable").asBoolean());
+        up.await(
+                "it waits for the app",
+                () -> up.get(list).at("/items/0/adoptable").asBoolean());
 
         submit("Delete " + id, "Delete data");
         up.await("the data is deleted", () -> volumes() == 0);

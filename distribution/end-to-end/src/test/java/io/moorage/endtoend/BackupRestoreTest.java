@@ -227,7 +227,8 @@ class BackupRestoreTest {
 
     private void install(String module) throws IOException {
         try (var zips = Files.newDirectoryStream(Path.of("../..", module, "target"), "*.zip")) {
-            moor("plugin install --data ~/lost " + zips.iterator().next().toAbsolutePath().normalize());
+            moor("plugin install --data ~/lost "
+                    + zips.iterator().next().toAbsolutePath().normalize());
         }
     }
 

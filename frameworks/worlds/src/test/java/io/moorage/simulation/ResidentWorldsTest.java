@@ -2,10 +2,6 @@ package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.moorage.workload.volume.VolumeInventory;
-import io.moorage.workload.volume.VolumeSpec;
-import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.api.Resources;
 import io.moorage.api.settings.Settings;
 import io.moorage.service.ServiceSchedulerFactory;
@@ -14,7 +10,10 @@ import io.moorage.testkit.cluster.RunningTask;
 import io.moorage.testkit.cluster.SimulatedAgent;
 import io.moorage.testkit.cluster.SimulatedCluster;
 import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeInventory;
 import io.moorage.workload.volume.VolumeNames;
+import io.moorage.workload.volume.VolumeSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Apps and pods with persistent volumes on the production engines. */
