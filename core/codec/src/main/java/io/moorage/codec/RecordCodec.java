@@ -3,7 +3,10 @@ package io.moorage.codec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -41,13 +44,43 @@ public final class RecordCodec<T> {
         }
     }
 
+    /** Returns the length of a record's CBOR encoding, without keeping the bytes. */
+    public static long cborSize(Object record) {
+        var counter = new CountingStream(OutputStream.nullOutputStream(), Long.MAX_VALUE);
+        try {
+            Mappers.CBOR.writeValue(counter, record);
+        } catch (IOException e) {
+            throw unencodable(record.getClass(), e);
+        }
+        return counter.count();
+    }
+
     public byte[] encode(T value) {
         try {
             return writer.writeValueAsBytes(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException(
-                    "Cannot encode %s. This is a bug in the record type.".formatted(type.getName()), e);
+            throw unencodable(type, e);
         }
+    }
+
+    /** Returns the encoding, or empty as soon as it exceeds the limit. */
+    public Optional<byte[]> encodeWithin(T value, int bytesMax) {
+        var bytes = new ByteArrayOutputStream(512);
+        var counter = new CountingStream(bytes, bytesMax);
+        try {
+            writer.writeValue(counter, value);
+            return Optional.of(bytes.toByteArray());
+        } catch (IOException e) {
+            if (counter.count() > bytesMax) {
+                return Optional.empty();
+            }
+            throw unencodable(type, e);
+        }
+    }
+
+    private static IllegalStateException unencodable(Class<?> type, IOException cause) {
+        return new IllegalStateException(
+                "Cannot encode %s. This is a bug in the record type.".formatted(type.getName()), cause);
     }
 
     /**

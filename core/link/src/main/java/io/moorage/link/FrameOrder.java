@@ -21,6 +21,11 @@ public final class FrameOrder {
         return ++sent;
     }
 
+    /** Returns the number that {@link #next} will return. */
+    public long peek() {
+        return sent + 1;
+    }
+
     /** The highest number received, to be sent along as acknowledged. */
     public long received() {
         return received;

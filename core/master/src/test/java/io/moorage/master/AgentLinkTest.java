@@ -2,16 +2,19 @@ package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Filters;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.link.LinkProtocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -80,6 +83,35 @@ class AgentLinkTest {
         Eventually.so(
                 "the master takes the agent for away",
                 () -> !master.agent("host-1").getBoolean("connected"));
+    }
+
+    @Test
+    void shouldSplitALaunchThatExceedsAFrameAndFailOnlyATaskThatNeverFits() {
+        // given
+        var half = "x".repeat(LinkProtocol.FRAME_BYTES_MAX / 2);
+        var commands = Map.of("first", half, "second", half, "huge", half + half);
+        framework.answering(delivery -> {
+            if (!(delivery.event() instanceof SchedulerEvent.Offers(var offers))) {
+                return Batch.NOTHING;
+            }
+            framework.answering(later -> Batch.NOTHING);
+            var offer = offers.getFirst();
+            var tasks = commands.entrySet().stream()
+                    .map(task ->
+                            TestFramework.task(task.getKey(), offer.agentId(), Resources.of(1, 32, 0), task.getValue()))
+                    .toList();
+            return Batch.of(new SchedulerCall.Accept(
+                    List.of(offer.id()), List.of(new SchedulerCall.Launch(tasks)), Filters.NONE));
+        });
+
+        // when
+        var agent = FakeAgent.registered(master.port(), "host-1", Resources.of(3, 128, 10));
+
+        // then
+        assertThat(framework.awaitUpdate("huge", TaskState.TASK_ERROR).status().message())
+                .contains("its description has", "limit 16777216");
+        framework.awaitUpdates(TaskState.TASK_RUNNING, "first", "second");
+        assertThat(agent.closed).isNotDone();
     }
 
     @Test

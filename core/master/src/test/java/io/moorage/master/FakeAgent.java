@@ -13,6 +13,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.Value;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
@@ -49,6 +50,7 @@ final class FakeAgent implements AutoCloseable {
     final Map<String, byte[]> files = new ConcurrentHashMap<>();
     final BlockingQueue<ToAgent> heard = new LinkedBlockingQueue<>();
     final CompletableFuture<String> closed = new CompletableFuture<>();
+    final TreeMap<String, Value> attributes = new TreeMap<>();
     volatile boolean answersPings = true;
 
     /** As a host that is there no more: the connection stays open and nobody is at its other end. */
@@ -92,6 +94,14 @@ final class FakeAgent implements AutoCloseable {
     static FakeAgent current(int port, String hostname, Resources resources) {
         var agent = new FakeAgent(port, hostname, resources, Optional.empty());
         agent.capabilities = Capabilities.AGENT;
+        agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
+        agent.awaitRegistered();
+        return agent;
+    }
+
+    static FakeAgent withAttribute(int port, String hostname, String value) {
+        var agent = new FakeAgent(port, hostname, Resources.of(1, 128, 10), Optional.empty());
+        agent.attributes.put("note", new Value.Text(value));
         agent.say(new ToMaster.Hello(LinkProtocol.VERSION, "test"));
         agent.awaitRegistered();
         return agent;
@@ -179,8 +189,7 @@ final class FakeAgent implements AutoCloseable {
                 agentId,
                 agentId.isPresent() ? epoch.map(Epoch::clusterId) : Optional.<ClusterId>empty(),
                 "boot",
-                new AgentInfo(
-                        hostname, "127.0.0.1", 1, resources, new TreeMap<>(), "test", Optional.empty(), capabilities),
+                new AgentInfo(hostname, "127.0.0.1", 1, resources, attributes, "test", Optional.empty(), capabilities),
                 1,
                 running.values().stream()
                         .map(task -> new ToMaster.ReportedTask(

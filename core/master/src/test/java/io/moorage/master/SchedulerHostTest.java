@@ -175,6 +175,24 @@ class SchedulerHostTest {
     }
 
     @Test
+    void shouldSplitOffersThatExceedOneMessage() throws Exception {
+        // given
+        var half = "x".repeat(HostProtocol.MESSAGE_BYTES_MAX / 2);
+        var framework = new TestFramework("x");
+        try (var master = RunningMaster.start(data, Map.of());
+                var first = FakeAgent.withAttribute(master.port(), "first", half);
+                var second = FakeAgent.withAttribute(master.port(), "second", half);
+                // when
+                var host = FakeHost.hosting(master.port(), "x", framework, "p1")) {
+            // then
+            assertThat(framework.await(SchedulerEvent.Offers.class).offers().size())
+                    .isEqualTo(1);
+            assertThat(framework.await(SchedulerEvent.Offers.class).offers().size())
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
     void shouldForgetAPluginOfAHostThatIsRemoved() throws Exception {
         // given
         try (var master = RunningMaster.start(data, Map.of());

@@ -20,6 +20,7 @@ import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.codec.RecordCodec;
 import io.moorage.link.Frame;
 import io.moorage.link.LinkMessage;
 import io.moorage.link.ToAgent;
@@ -160,7 +161,7 @@ public final class SimAgent implements SimLink.End {
             image = image.apply(record);
         }
         world.trace("agent %s: starts with %d records", name, journal.size());
-        engine = Optional.of(new AgentEngine(AgentConfig.of(info, workDir()), image));
+        engine = Optional.of(new AgentEngine(AgentConfig.of(info, workDir()), image, RecordCodec::cborSize));
         upSince = Optional.of(world.now());
         handle(new AgentInput.Started(host.bootId()));
         dial();

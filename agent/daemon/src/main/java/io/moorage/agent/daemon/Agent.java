@@ -32,6 +32,7 @@ import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.codec.RecordCodec;
 import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -158,7 +159,7 @@ public final class Agent implements AutoCloseable {
         var place = settings.httpPlace(identity);
         http = AgentHttp.listen(vertx, place);
         var info = info(settings, http.port());
-        var engine = new AgentEngine(config(settings, info), journal.recovery().image());
+        var engine = new AgentEngine(config(settings, info), journal.recovery().image(), RecordCodec::cborSize);
         containerizers = new Containerizers(runtimes, this::heard);
         closers.push(containerizers);
         closers.push(health);

@@ -1,12 +1,14 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.AgentSettings.Address;
+import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
+import io.moorage.link.FrameSender;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.Requirements;
 import io.moorage.link.ToAgent;
@@ -63,7 +65,6 @@ final class MasterLink implements AutoCloseable {
 
     private static final int FORBIDDEN = 403;
     private static final int REASON_BYTES_MAX = 123; // RFC 6455, section 5.5
-    static final long UNSENT_BYTES_MAX = 64L * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterLink.class);
 
@@ -109,19 +110,57 @@ final class MasterLink implements AutoCloseable {
     private long dialTimer = -1;
 
     /** One connection. */
-    private static final class Open {
+    private final class Open implements FrameSender.Port<ToMaster> {
         private final long id;
         private final ClientWebSocket socket;
         private final Address master;
         private final FrameOrder order = new FrameOrder();
         private long heardNanos = System.nanoTime();
-        private long unsentBytes;
+        private final FrameSender<ToMaster> sender = new FrameSender<>(this, RecordCodec::cborSize);
         private Set<String> capabilities = Set.of();
 
         Open(long id, Address master, ClientWebSocket socket) {
             this.id = id;
             this.master = master;
             this.socket = socket;
+        }
+
+        @Override
+        public Optional<byte[]> encode(ToMaster message) {
+            var frame = new Frame(LinkProtocol.VERSION, order.peek(), order.received(), Optional.empty(), message);
+            return codec.encodeWithin(frame, LinkProtocol.FRAME_BYTES_MAX);
+        }
+
+        @Override
+        public void write(byte[] frame, Runnable done) {
+            order.next();
+            socket.writeBinaryMessage(Buffer.buffer(frame)).onComplete(ignored -> done.run());
+        }
+
+        @Override
+        public List<ToMaster> replace(ToMaster message) {
+            if (message instanceof ToMaster.StatusUpdates(var updates) && updates.size() > 1) {
+                int half = updates.size() / 2;
+                return List.of(
+                        new ToMaster.StatusUpdates(updates.subList(0, half)),
+                        new ToMaster.StatusUpdates(updates.subList(half, updates.size())));
+            }
+            var error = "Cannot send %s to the master: it has %d bytes (limit %d)."
+                    .formatted(
+                            message.getClass().getSimpleName(),
+                            RecordCodec.cborSize(message),
+                            LinkProtocol.FRAME_BYTES_MAX);
+            if (message instanceof ToMaster.Register) {
+                drop(this, error);
+                return List.of();
+            }
+            LOG.warn("{}", error);
+            if (message instanceof ToMaster.FileListing listing) {
+                return List.of(new ToMaster.FileListing(listing.requestId(), List.of(), error));
+            }
+            return message instanceof ToMaster.FileContent content
+                    ? List.of(new ToMaster.FileContent(content.requestId(), 0, -1, Blob.EMPTY, error))
+                    : List.of();
         }
     }
 
@@ -451,19 +490,11 @@ final class MasterLink implements AutoCloseable {
                             .formatted(message.getClass().getSimpleName(), missing));
             return;
         }
-        var bytes = codec.encode(new Frame(
-                LinkProtocol.VERSION, connection.order.next(), connection.order.received(), Optional.empty(), message));
-        connection.unsentBytes += bytes.length;
-        if (connection.unsentBytes > UNSENT_BYTES_MAX || bytes.length > LinkProtocol.FRAME_BYTES_MAX) {
+        if (!connection.sender.send(message)) {
             drop(
                     connection,
-                    "The master is reading too slowly: %d bytes are queued.".formatted(connection.unsentBytes));
-            return;
+                    "The master is reading too slowly: %d messages are queued.".formatted(connection.sender.waiting()));
         }
-        connection
-                .socket
-                .writeBinaryMessage(Buffer.buffer(bytes))
-                .onComplete(ignored -> connection.unsentBytes -= bytes.length);
     }
 
     private void doubtIfSilent() {
@@ -528,6 +559,7 @@ final class MasterLink implements AutoCloseable {
     }
 
     private void forget(Open connection) {
+        connection.sender.clear();
         open = null;
         listener.closed(connection.id);
     }

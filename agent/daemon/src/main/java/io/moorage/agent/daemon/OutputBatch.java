@@ -2,7 +2,6 @@ package io.moorage.agent.daemon;
 
 import io.moorage.agent.engine.AgentOutput;
 import io.moorage.api.ContainerId;
-import io.moorage.api.ExecutorReport;
 import io.moorage.api.TaskKey;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
@@ -17,8 +16,6 @@ import java.util.Map;
  * message costs a system call at both ends and a turn of the master. A container is resized once per group.
  */
 final class OutputBatch {
-    private static final long PAYLOAD_BYTES_MAX = LinkProtocol.FRAME_BYTES_MAX / 4;
-
     private final List<AgentOutput> outputs = new ArrayList<>();
     private final Map<TaskKey, ToMaster.StatusUpdate> updates = new LinkedHashMap<>();
 
@@ -26,7 +23,6 @@ final class OutputBatch {
     private final Map<ContainerId, Integer> resizes = new HashMap<>();
 
     private long linkId;
-    private long payloadBytes;
 
     void add(AgentOutput output) {
         if (output instanceof AgentOutput.Resize resize) {
@@ -55,14 +51,11 @@ final class OutputBatch {
         var earlier = updates.get(key);
         if (link != linkId
                 || updates.size() == LinkProtocol.UPDATES_MAX
-                || payloadBytes > PAYLOAD_BYTES_MAX
                 || (earlier != null && !earlier.status().equals(update.status()))) {
             flush();
         }
         linkId = link;
         updates.put(key, update);
-        payloadBytes +=
-                update.status().executor().map(ExecutorReport::sizeBytes).orElse(0L);
     }
 
     /** Returns the outputs. Messages to the master keep their order. */
@@ -75,7 +68,6 @@ final class OutputBatch {
         if (!updates.isEmpty()) {
             outputs.add(new AgentOutput.Send(linkId, new ToMaster.StatusUpdates(List.copyOf(updates.values()))));
             updates.clear();
-            payloadBytes = 0;
         }
     }
 }

@@ -12,6 +12,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.Resources;
+import io.moorage.codec.RecordCodec;
 import io.moorage.link.ToAgent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class AgentLoopTest {
     private AgentLoop loop(Journal journal, AgentLoop.Effects effects) {
         var info = new AgentInfo("host-1", "127.0.0.1", 5051, Resources.of(1, 1, 1), new TreeMap<>(), "0.1");
         var engine = new AgentEngine(
-                AgentConfig.of(info, "/agent-data"), journal.recovery().image());
+                AgentConfig.of(info, "/agent-data"), journal.recovery().image(), RecordCodec::cborSize);
         return new AgentLoop(engine, journal, effects, InstantSource.fixed(Instant.EPOCH), random::nextLong);
     }
 

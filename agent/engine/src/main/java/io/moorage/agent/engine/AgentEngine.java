@@ -5,6 +5,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
+import io.moorage.link.EncodedSize;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
@@ -42,15 +43,16 @@ public final class AgentEngine {
      *
      * @param image what the journal says, replayed record by record over {@link AgentImage#EMPTY}
      */
-    public AgentEngine(AgentConfig config, AgentImage image) {
+    public AgentEngine(AgentConfig config, AgentImage image, EncodedSize size) {
         this.config = config;
         this.image = image;
-        session = new Session(config);
+        var taskList = new TaskList(size);
+        session = new Session(config, taskList);
         conversions = new Conversions(config);
         executorTasks = new ExecutorTasks(config.executors(), timers, streams, session);
         executors = new ExecutorLifecycle(config, timers, streams, session, executorTasks);
         executorCalls = new ExecutorCalls(session, executorTasks, executors);
-        launches = new Launches(config, streams, ended, executorTasks, executors);
+        launches = new Launches(config, taskList, streams, ended, executorTasks, executors);
         kills = new Kills(config, streams, session, executorTasks, executors);
         leaving = new Leaving(kills);
         frameworks = new Frameworks(streams, ended, executors);

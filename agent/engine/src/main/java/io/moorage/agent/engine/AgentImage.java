@@ -31,7 +31,6 @@ import org.pcollections.PSet;
  * @param used by tasks that have not ended
  * @param tasks by framework; a framework without tasks is absent
  * @param containers of tasks that have not ended
- * @param listWeight about how many bytes the list of all tasks takes
  * @param shuttingDown frameworks that are being ended
  * @param told tasks that are being ended, and whose frameworks have heard so
  * @param drain present while the agent drains: its tasks are ended, and no others begin
@@ -50,7 +49,6 @@ public record AgentImage(
         PMap<ContainerId, HeldTask> containers,
         PMap<ContainerId, HeldExecutor> executors,
         int taskCount,
-        long listWeight,
         PSet<FrameworkId> shuttingDown,
         PSet<TaskKey> told,
         Optional<DrainConfig> drain,
@@ -67,7 +65,6 @@ public record AgentImage(
             HashTreePMap.empty(),
             HashTreePMap.empty(),
             HashTreePMap.empty(),
-            0,
             0,
             HashTreePSet.empty(),
             HashTreePSet.empty(),

@@ -9,6 +9,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.link.LaunchUnits;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -137,7 +138,7 @@ final class ExecutorTasks {
                 .filter(held -> held.executorKey().equals(Optional.of(executor.key())))
                 .toList();
         tasks.forEach(held -> queued.remove(held.key()));
-        for (var unit : TaskGroups.split(
+        for (var unit : LaunchUnits.split(
                 tasks.stream().flatMap(held -> held.task().stream()).toList())) {
             send(
                     turn,

@@ -125,9 +125,6 @@ final class JournalApplier {
             draft.containers = containers(image, before, Optional.of(held));
             draft.executors = executors(image, before, Optional.of(held));
             draft.taskCount += before.isPresent() ? 0 : 1;
-            if (!before.flatMap(HeldTask::task).equals(held.task())) {
-                draft.listWeight += weight(Optional.of(held)) - weight(before);
-            }
         });
     }
 
@@ -147,12 +144,7 @@ final class JournalApplier {
             draft.executors = executors(image, before, Optional.empty());
             draft.taskCount--;
             draft.told = draft.told.minus(new TaskKey(frameworkId, taskId));
-            draft.listWeight -= weight(before);
         });
-    }
-
-    private static long weight(Optional<HeldTask> held) {
-        return held.flatMap(HeldTask::task).map(ListWeight::of).orElse(0L);
     }
 
     private static Resources used(Resources used, Optional<HeldTask> before, Optional<HeldTask> after) {
@@ -183,7 +175,6 @@ final class JournalApplier {
         return change(removeExecutor(image, executor.containerId()), draft -> {
             draft.executors = draft.executors.plus(executor.containerId(), executor);
             draft.used = draft.used.plus(executor.info().resources());
-            draft.listWeight += ListWeight.of(executor.info());
         });
     }
 
@@ -194,7 +185,6 @@ final class JournalApplier {
                 : change(image, draft -> {
                     draft.executors = draft.executors.minus(id);
                     draft.used = draft.used.minus(executor.info().resources());
-                    draft.listWeight -= ListWeight.of(executor.info());
                 });
     }
 
@@ -232,7 +222,6 @@ final class JournalApplier {
         private PMap<ContainerId, HeldTask> containers;
         private PMap<ContainerId, HeldExecutor> executors;
         private int taskCount;
-        private long listWeight;
         private PSet<FrameworkId> shuttingDown;
         private PSet<TaskKey> told;
         private Optional<DrainConfig> drain;
@@ -251,7 +240,6 @@ final class JournalApplier {
             containers = image.containers();
             executors = image.executors();
             taskCount = image.taskCount();
-            listWeight = image.listWeight();
             shuttingDown = image.shuttingDown();
             told = image.told();
             drain = image.drain();
@@ -272,7 +260,6 @@ final class JournalApplier {
                     containers,
                     executors,
                     taskCount,
-                    listWeight,
                     shuttingDown,
                     told,
                     drain,

@@ -11,6 +11,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.link.LaunchUnits;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 /** Starts tasks, each at most once, and only what fits. */
 final class Launches {
     private final AgentConfig config;
+    private final TaskList taskList;
     private final Streams streams;
     private final EndedTasks ended;
     private final ExecutorTasks executorTasks;
@@ -29,6 +31,7 @@ final class Launches {
 
     Launches(
             AgentConfig config,
+            TaskList taskList,
             Streams streams,
             EndedTasks ended,
             ExecutorTasks executorTasks,
@@ -37,13 +40,14 @@ final class Launches {
         this.executorTasks = executorTasks;
         containers = new ContainerConfigs(config);
         this.config = config;
+        this.taskList = taskList;
         this.streams = streams;
         this.ended = ended;
     }
 
     void launch(Turn turn, Session session, ToAgent.Launch launch) {
         var accepted = new ArrayList<TaskId>();
-        for (var unit : TaskGroups.split(launch.tasks())) {
+        for (var unit : LaunchUnits.split(launch.tasks())) {
             var fresh = new ArrayList<TaskInfo>();
             for (var task : unit) {
                 var key = new TaskKey(launch.frameworkId(), task.taskId());
@@ -83,14 +87,12 @@ final class Launches {
     /** Starts a task, or says why not; returns whether it will run. */
     private boolean start(Turn turn, Session session, ToAgent.Launch launch, List<TaskInfo> unit) {
         var first = unit.getFirst();
-        long weight = unit.stream().mapToLong(ListWeight::of).sum()
-                + first.executor().map(ListWeight::of).orElse(0L);
         var once = unit.stream()
                 .flatMap(task ->
-                        saidOnce(turn, session, new TaskKey(launch.frameworkId(), task.taskId()), unit.size(), weight)
-                                .stream())
+                        saidOnce(turn, session, new TaskKey(launch.frameworkId(), task.taskId()), unit.size()).stream())
                 .findFirst()
-                .or(() -> executorRefusal(turn, launch, first));
+                .or(() -> executorRefusal(turn, launch, first))
+                .or(() -> sizeRefusal(turn, launch, unit));
         if (once.isPresent()) {
             drop(turn, session, launch, unit, once.get());
             return false;
@@ -133,7 +135,9 @@ final class Launches {
                     .framework()
                     .map(FrameworkInfo::partitionAware)
                     .orElse(true);
-            if (!aware && task.executor().isPresent()) {
+            if (refusal.reason() == StatusReason.TASK_INVALID) {
+                status = status.with(TaskState.TASK_ERROR, status.reason(), status.message());
+            } else if (!aware && task.executor().isPresent()) {
                 status = status.with(TaskState.TASK_LOST, status.reason(), status.message());
             }
             session.send(
@@ -146,7 +150,7 @@ final class Launches {
     private record Refusal(StatusReason reason, String sentence) {}
 
     /** Refusals that no stream keeps: there is no room for one, or nobody to acknowledge it. */
-    private Optional<Refusal> saidOnce(Turn turn, Session session, TaskKey key, int count, long weight) {
+    private Optional<Refusal> saidOnce(Turn turn, Session session, TaskKey key, int count) {
         var task = key.taskId().value();
         if (!session.registered() || turn.agentId().isEmpty()) {
             return Optional.of(new Refusal(
@@ -177,13 +181,23 @@ final class Launches {
                     "Cannot launch task '%s': this agent has reached its task limit (%d)."
                             .formatted(task, config.tasksMax())));
         }
-        if (turn.image().listWeight() + weight > ListWeight.MAX) {
-            return Optional.of(new Refusal(
-                    StatusReason.INVALID_OFFERS,
-                    "Cannot launch task '%s': the task list of this agent would exceed its size limit of %d bytes."
-                            .formatted(task, ListWeight.MAX)));
-        }
         return Optional.empty();
+    }
+
+    private Optional<Refusal> sizeRefusal(Turn turn, ToAgent.Launch launch, List<TaskInfo> unit) {
+        var task = unit.getFirst().taskId().value();
+        long bytes = taskList.bytes(launch.frameworkId(), unit);
+        if (bytes > TaskList.BYTES_MAX) {
+            var message = LaunchUnits.tooLarge(unit, bytes, TaskList.BYTES_MAX);
+            turn.note(message);
+            return Optional.of(new Refusal(StatusReason.TASK_INVALID, message));
+        }
+        return taskList.reserve(turn.image(), bytes)
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        StatusReason.INVALID_OFFERS,
+                        "Cannot launch task '%s': the task list of this agent would exceed its size limit of %d bytes."
+                                .formatted(task, TaskList.BYTES_MAX)));
     }
 
     private Optional<String> lack(Turn turn, long agentVersion, TaskInfo task, Resources needed) {

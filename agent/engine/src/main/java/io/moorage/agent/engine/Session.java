@@ -28,11 +28,13 @@ final class Session {
     }
 
     private final List<ToMaster> corrections = new ArrayList<>();
+    private final TaskList taskList;
     private AgentInfo info;
     private Phase phase = Phase.CLOSED;
     private OptionalLong linkId = OptionalLong.empty();
 
-    Session(AgentConfig config) {
+    Session(AgentConfig config, TaskList taskList) {
+        this.taskList = taskList;
         info = config.info();
     }
 
@@ -151,29 +153,23 @@ final class Session {
         var image = turn.image();
         send(
                 turn,
-                new ToMaster.Register(
-                        image.agentId(),
-                        image.clusterId(),
-                        bootId,
-                        info,
-                        image.agentVersion(),
-                        image.converted(),
-                        image.drain(),
-                        image.heldTasks()
-                                .flatMap(held -> held.task().stream()
-                                        .map(task -> new ToMaster.ReportedTask(
-                                                held.frameworkId(),
-                                                task,
-                                                held.state(),
-                                                held.terms().role(),
-                                                Statuses.standing(turn, held))))
-                                .toList(),
-                        image.heldExecutors().stream()
-                                .map(executor -> new RunningExecutor(
-                                        executor.key().frameworkId(),
-                                        executor.terms().role().orElse(Role.DEFAULT),
-                                        executor.info()))
-                                .toList()));
+                taskList.registration(
+                        turn,
+                        tasks -> new ToMaster.Register(
+                                image.agentId(),
+                                image.clusterId(),
+                                bootId,
+                                info,
+                                image.agentVersion(),
+                                image.converted(),
+                                image.drain(),
+                                tasks,
+                                image.heldExecutors().stream()
+                                        .map(executor -> new RunningExecutor(
+                                                executor.key().frameworkId(),
+                                                executor.terms().role().orElse(Role.DEFAULT),
+                                                executor.info()))
+                                        .toList())));
     }
 
     /** Keeps the id for life, and registers again with it. Said twice, it is heard once. */

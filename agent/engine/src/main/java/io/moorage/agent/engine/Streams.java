@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.api.ExecutorReport;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
@@ -85,21 +84,9 @@ final class Streams {
                 repeatAfter(turn, held.key(), RESEND_FIRST);
             }
         });
-        int from = 0;
-        long bytes = 0;
-        for (int to = 1; to <= updates.size(); to++) {
-            bytes += updates.get(to - 1)
-                    .status()
-                    .executor()
-                    .map(ExecutorReport::sizeBytes)
-                    .orElse(0L);
-            if (to == updates.size()
-                    || to - from == LinkProtocol.UPDATES_MAX
-                    || bytes > LinkProtocol.FRAME_BYTES_MAX / 4) {
-                session.send(turn, new ToMaster.StatusUpdates(updates.subList(from, to)));
-                from = to;
-                bytes = 0;
-            }
+        for (int from = 0; from < updates.size(); from += LinkProtocol.UPDATES_MAX) {
+            int to = Math.min(updates.size(), from + LinkProtocol.UPDATES_MAX);
+            session.send(turn, new ToMaster.StatusUpdates(updates.subList(from, to)));
         }
     }
 

@@ -16,6 +16,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.link.EncodedSize;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 
 /** One agent's engine with a journal in memory, a clock that stands and a master that the test speaks for. */
 final class EngineHarness {
+    /** This module has no codec. The daemon tests the size limits with the real one. */
+    static final EncodedSize SIZE = record -> 1;
+
     static final ExecutorTimeouts TIMEOUTS = new ExecutorTimeouts(
             Duration.ofSeconds(20), Duration.ofSeconds(3), Duration.ofSeconds(7), Duration.ofMinutes(2));
     static final ClusterId CLUSTER = new ClusterId("c-1");
@@ -41,7 +45,7 @@ final class EngineHarness {
     final Random random = new Random(7);
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     AgentConfig config = config(Resources.of(4, 4096, 10_000).with(Resources.PORTS, Value.Ranges.of(31000, 32000)));
-    AgentEngine engine = new AgentEngine(config, AgentImage.EMPTY);
+    AgentEngine engine = new AgentEngine(config, AgentImage.EMPTY, SIZE);
     Epoch epoch = new Epoch(CLUSTER, 3);
     long link = 0;
 
@@ -112,7 +116,7 @@ final class EngineHarness {
 
     /** A new life over what the journal holds, with the containers that the old one knew of. */
     List<AgentOutput> restart(String bootId) {
-        engine = new AgentEngine(config, replay(journal));
+        engine = new AgentEngine(config, replay(journal), SIZE);
         return handle(new AgentInput.Started(bootId));
     }
 

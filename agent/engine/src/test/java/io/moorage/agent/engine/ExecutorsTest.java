@@ -9,7 +9,6 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
-import io.moorage.api.FetchUri;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
@@ -206,21 +205,6 @@ class ExecutorsTest {
         // then
         assertThat(agent.held("a").state()).isEqualTo(TaskState.TASK_KILLED);
         assertThat(told(subscribe())).endsWith("executor:Subscribed executor:Shutdown");
-    }
-
-    @Test
-    void shouldCountFetchedUrisInTheSizeOfATask() {
-        // given
-        var plain = EngineHarness.task("t");
-        var uri = new FetchUri("x".repeat(9_000), false, false, Optional.empty());
-
-        // when
-        var fetching = plain.toBuilder()
-                .command(plain.command().fetching(List.of(uri)))
-                .build();
-
-        // then
-        assertThat(ListWeight.of(fetching)).isGreaterThan(ListWeight.of(plain) + 9_000);
     }
 
     private void assertDestroyed(TaskState state, StatusReason reason, String message) {

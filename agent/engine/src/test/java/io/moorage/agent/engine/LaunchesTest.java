@@ -168,31 +168,6 @@ class LaunchesTest {
     }
 
     @Test
-    void shouldHoldNoMoreThanItCanList() {
-        // given
-        var harness = EngineHarness.registered();
-        var long1 = task("x".repeat(200), Resources.of(0.01, 1, 0));
-        var fat = new io.moorage.api.TaskInfo(
-                long1.taskId(),
-                "n".repeat((int) ListWeight.MAX - 2_000),
-                long1.agentId(),
-                long1.resources(),
-                long1.command(),
-                long1.container(),
-                long1.healthCheck(),
-                long1.killGracePeriod(),
-                long1.labels());
-        harness.launch(fat);
-
-        // when
-        var refused = harness.launch(task("a"), task("b"), task("c"));
-
-        // then
-        assertThat(statuses(refused)).isNotEmpty();
-        assertThat(statuses(refused).get(0).message()).contains("would exceed its size limit");
-    }
-
-    @Test
     void shouldCutWhatARuntimeSaysAtLength() {
         // given
         var harness = EngineHarness.registered();

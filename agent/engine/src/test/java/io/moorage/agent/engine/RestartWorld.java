@@ -51,7 +51,7 @@ final class RestartWorld {
     private final Map<TaskKey, CheckStatus> found = new HashMap<>();
     private final Set<TaskKey> accepted = new HashSet<>();
     private final Set<FrameworkId> shutDown = new HashSet<>();
-    private AgentEngine engine = new AgentEngine(config, AgentImage.EMPTY);
+    private AgentEngine engine = new AgentEngine(config, AgentImage.EMPTY, EngineHarness.SIZE);
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Epoch epoch = new Epoch(EngineHarness.CLUSTER, 1);
     private int boot = 1;
@@ -396,7 +396,7 @@ final class RestartWorld {
             journal.subList(kept, journal.size()).clear();
             found.clear();
         }
-        engine = new AgentEngine(config, EngineHarness.replay(journal));
+        engine = new AgentEngine(config, EngineHarness.replay(journal), EngineHarness.SIZE);
         handle(new AgentInput.Started("boot-" + boot));
     }
 }

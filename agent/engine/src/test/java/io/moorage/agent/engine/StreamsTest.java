@@ -232,7 +232,7 @@ class StreamsTest {
             image = image.apply(new JournalRecord.StatusQueued(FRAMEWORK, statusOf("t" + i)));
         }
         var harness = new EngineHarness();
-        harness.engine = new AgentEngine(harness.config, image);
+        harness.engine = new AgentEngine(harness.config, image, EngineHarness.SIZE);
         harness.handle(new AgentInput.Started("boot-1"));
 
         // when

@@ -62,7 +62,9 @@ final class AcceptHandler {
             DeclineHandler.refuse(draft, frameworkId, first, use.left().minus(use.fresh()), call.filters(), now);
         }
         var outcome = draft.build();
-        var unsupported = view.capabilities().registryProblem(outcome.changes());
+        var unsupported = view.capabilities()
+                .registryProblem(outcome.changes())
+                .or(() -> view.capabilities().sizeProblem(outcome.changes()));
         if (unsupported.isEmpty()) {
             return outcome;
         }

@@ -4,6 +4,7 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.TaskInfo;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.registry.Registry;
 import io.moorage.link.Capabilities;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.Requirements;
@@ -13,19 +14,49 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Keeps launches from agents, and durable changes from masters, that lack a capability for them.
  *
  * @param required the capabilities that the receiver of a record needs
  * @param masters the capabilities that every master of the cluster has; must not block
+ * @param size the encoded size of a durable change
  */
-public record CapabilityGate(Function<Object, Set<String>> required, Supplier<Set<String>> masters) {
+public record CapabilityGate(
+        Function<Object, Set<String>> required, Supplier<Set<String>> masters, ToIntFunction<DurableChange> size) {
+    /** The size limit of one durable change, which leaves room for the framing of a registry command. */
+    public static final int CHANGE_BYTES_MAX = Registry.COMMAND_BYTES_MAX - 1024;
+
     /** For a single master, or masters that all run this version. */
     public static final CapabilityGate SAME_VERSION = among(() -> Capabilities.MASTER);
 
+    /** Creates a gate that does not measure changes. */
+    public CapabilityGate(Function<Object, Set<String>> required, Supplier<Set<String>> masters) {
+        this(required, masters, change -> 0);
+    }
+
     public static CapabilityGate among(Supplier<Set<String>> masters) {
         return new CapabilityGate(Requirements::of, masters);
+    }
+
+    /** Returns a gate that also rejects the changes that exceed a registry command. */
+    public CapabilityGate measuring(ToIntFunction<DurableChange> encodedSize) {
+        return new CapabilityGate(required, masters, encodedSize);
+    }
+
+    /** Why a change is too large for the registry, if one is. The plugin host has already limited a plugin's writes. */
+    Optional<String> sizeProblem(List<Change> changes) {
+        for (var change : changes) {
+            if (change instanceof DurableChange durable && !(change instanceof DurableChange.PluginEntriesChanged)) {
+                int bytes = size.applyAsInt(durable);
+                if (bytes > CHANGE_BYTES_MAX) {
+                    return Optional.of(
+                            "its registry record would have %d bytes (limit %d)".formatted(bytes, CHANGE_BYTES_MAX));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Why the agent cannot run the task, if it cannot. */

@@ -6,13 +6,13 @@ import io.moorage.engine.effect.RefusalCode;
 import java.util.Optional;
 
 /**
- * The parts of one command, without those that another master could not read from the registry. A rejected part changes
+ * The parts of one command, without those that exceed a registry command or that another master could not read. A rejected part changes
  * nothing: the reason is logged, and the caller gets an error instead of a confirmation.
  */
 public final class GatedParts implements Handlers.Parts {
     private final Handlers.Parts parts;
     private final CapabilityGate gate;
-    private Optional<String> rejection = Optional.empty();
+    private Optional<Result.Refusal> rejection = Optional.empty();
 
     public GatedParts(Handlers.Parts parts, CapabilityGate gate) {
         this.parts = parts;
@@ -27,11 +27,18 @@ public final class GatedParts implements Handlers.Parts {
     @Override
     public void accept(Outcome outcome) {
         var problem = gate.registryProblem(outcome.changes())
-                .map(cause -> "Cannot store the change: %s. Upgrade and start all masters.".formatted(cause));
+                .map(cause -> new Result.Refusal(
+                        RefusalCode.OPERATOR_UPGRADE_REQUIRED,
+                        "Cannot store the change: %s. Upgrade and start all masters.".formatted(cause)))
+                .or(() -> gate.sizeProblem(outcome.changes())
+                        .map(cause -> new Result.Refusal(
+                                RefusalCode.CALLER_INVALID,
+                                "Cannot store the change: %s. Make it smaller.".formatted(cause))));
         if (problem.isPresent()) {
             rejection = problem;
         }
-        var allowed = problem.isEmpty() ? outcome : rejected(outcome, problem.get());
+        var allowed =
+                problem.isEmpty() ? outcome : rejected(outcome, problem.get().sentence());
         parts.accept(rejection.isEmpty() ? allowed : unconfirmed(allowed, rejection.get()));
     }
 
@@ -41,10 +48,10 @@ public final class GatedParts implements Handlers.Parts {
         return draft.build();
     }
 
-    private static Outcome unconfirmed(Outcome outcome, String message) {
+    private static Outcome unconfirmed(Outcome outcome, Result.Refusal refusal) {
         var effects = outcome.effects().stream()
                 .map(effect -> effect instanceof Effect.Confirm confirm
-                        ? new Effect.Refuse(confirm.ticket(), RefusalCode.OPERATOR_UPGRADE_REQUIRED, message)
+                        ? new Effect.Refuse(confirm.ticket(), refusal.code(), refusal.sentence())
                         : effect)
                 .toList();
         return new Outcome(outcome.changes(), effects);

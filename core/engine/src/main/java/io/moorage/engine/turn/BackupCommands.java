@@ -26,16 +26,8 @@ public final class BackupCommands {
         // A cluster on hold is still as old as the backup that it came from.
         changes.add(
                 state.decided().hold().map(RestoreHold::start).orElse(new DurableChange.RestoreStarted(now, tasks)));
-        return SnapshotChunks.split(changes).stream().flatMap(chunk -> encode(chunk, codec));
-    }
-
-    /** Encodes the changes as one command, or as several if they are large. */
-    private static Stream<byte[]> encode(List<DurableChange> changes, ChangeCodec codec) {
-        var command = CommandFraming.join(List.of(codec.encode(changes)));
-        int half = changes.size() / 2;
-        return half == 0 || command.length <= Leadership.COMMAND_BYTES
-                ? Stream.of(command)
-                : Stream.concat(
-                        encode(changes.subList(0, half), codec), encode(changes.subList(half, changes.size()), codec));
+        return SnapshotChunks.split(changes).stream()
+                .flatMap(chunk -> CommandFraming.encodeInParts(chunk, codec).stream())
+                .map(part -> CommandFraming.join(List.of(part)));
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.engine.turn;
 
+import io.moorage.engine.change.DurableChange;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,6 +26,18 @@ final class CommandFraming {
     /** A consumer of encoded turns. */
     interface TurnReader {
         void read(byte[] turn) throws IOException;
+    }
+
+    /** Encodes changes as consecutive turns of at most {@link Leadership#COMMAND_BYTES}, unless one change is larger. */
+    static List<byte[]> encodeInParts(List<DurableChange> changes, ChangeCodec codec) {
+        var bytes = codec.encode(changes);
+        int half = changes.size() / 2;
+        if (half == 0 || bytes.length <= Leadership.COMMAND_BYTES) {
+            return List.of(bytes);
+        }
+        var parts = new ArrayList<>(encodeInParts(changes.subList(0, half), codec));
+        parts.addAll(encodeInParts(changes.subList(half, changes.size()), codec));
+        return parts;
     }
 
     static byte[] join(List<byte[]> turns) {

@@ -50,14 +50,21 @@ public final class Leadership {
     private long inFlightThrough;
     private long committedThrough;
     private long committedCommand;
+    private int partsAppended;
+    private boolean partInFlight;
     private ClusterState released;
     private Decided decided;
     private Optional<String> ended = Optional.empty();
 
+    /** {@code leading} is empty unless the turn exceeds a command. Those parts are committed before {@code durable}. */
     @SuppressWarnings("ArrayRecordComponent") // never compared, and copied nowhere
-    private record Parked(Turn turn, byte[] durable) {
+    private record Parked(Turn turn, List<byte[]> leading, byte[] durable) {
         int cost() {
-            return durable.length + TURN_BYTES;
+            int bytes = durable.length + TURN_BYTES;
+            for (var part : leading) {
+                bytes += part.length;
+            }
+            return bytes;
         }
     }
 
@@ -89,7 +96,8 @@ public final class Leadership {
             Release release,
             CapabilityGate capabilities) {
         this.epoch = epoch;
-        this.engine = new Engine(config, allocators, decided, capabilities);
+        this.engine = new Engine(
+                config, allocators, decided, capabilities.measuring(change -> codec.encode(List.of(change)).length));
         this.decided = decided;
         this.codec = codec;
         this.registry = registry;
@@ -175,6 +183,11 @@ public final class Leadership {
             return;
         }
         switch (result) {
+            case AppendResult.Committed committed
+            when partInFlight -> {
+                partInFlight = false;
+                appendNext();
+            }
             case AppendResult.Committed committed -> {
                 committedThrough = inFlightThrough;
                 committedCommand = committed.index();
@@ -217,7 +230,11 @@ public final class Leadership {
     private void park(Turn turn) {
         var changes = engine.durable(turn);
         var after = turn.after().decided();
-        var entry = new Parked(turn, changes.isEmpty() ? new byte[0] : codec.encode(changes, decided, after));
+        var bytes = changes.isEmpty() ? new byte[0] : codec.encode(changes, decided, after);
+        var parts = bytes.length > CapabilityGate.CHANGE_BYTES_MAX
+                ? CommandFraming.encodeInParts(changes, codec)
+                : List.of(bytes);
+        var entry = new Parked(turn, parts.subList(0, parts.size() - 1), parts.getLast());
         decided = after;
         parked.add(entry);
         parkedBytes += entry.cost();
@@ -226,7 +243,7 @@ public final class Leadership {
     }
 
     private void appendNext() {
-        if (inFlightThrough > committedThrough) {
+        if (inFlightThrough > committedThrough || partInFlight) {
             return;
         }
         var gathered = new ArrayList<byte[]>();
@@ -236,8 +253,13 @@ public final class Leadership {
             if (entry.turn.number() <= committedThrough || entry.durable.length == 0) {
                 continue;
             }
-            if (!gathered.isEmpty() && bytes + entry.durable.length > COMMAND_BYTES) {
+            if (!gathered.isEmpty() && (bytes + entry.durable.length > COMMAND_BYTES || !entry.leading.isEmpty())) {
                 break;
+            }
+            if (partsAppended < entry.leading.size()) {
+                partInFlight = true;
+                registry.append(CommandFraming.join(List.of(entry.leading.get(partsAppended++))));
+                return;
             }
             gathered.add(entry.durable);
             bytes += entry.durable.length;
@@ -245,6 +267,7 @@ public final class Leadership {
         }
         if (!gathered.isEmpty()) {
             inFlightThrough = through;
+            partsAppended = 0;
             registry.append(CommandFraming.join(gathered));
         }
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.CommandInfo;
 import io.moorage.api.Filters;
+import io.moorage.api.MachineId;
+import io.moorage.api.MaintenanceSchedule;
+import io.moorage.api.MaintenanceWindow;
 import io.moorage.api.Reservation;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
@@ -11,12 +14,14 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.Unavailability;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.registry.Registry;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
@@ -26,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Treats released record types as if they needed a capability. */
@@ -92,6 +99,39 @@ class CapabilityGateTest {
         assertThat(agent.converted()).isEqualTo(Resources.NONE);
         assertThat(scene.turns().stream().flatMap(turn -> turn.changes().stream()))
                 .contains(new LiveChange.OfferEnded(offer.id(), Optional.empty()));
+    }
+
+    @Test
+    void shouldRejectAChangeThatExceedsARegistryCommand() {
+        var scene = new Scene();
+        var agent = scene.agent("host");
+        var framework = new FakeFramework(scene, "f").in("web").subscribe();
+        var labels = new TreeMap<>(Map.of("note", "x".repeat(Registry.COMMAND_BYTES_MAX)));
+        var reservation = new Reservation(Reservation.Type.DYNAMIC, WEB, Optional.empty(), labels);
+
+        framework.convert(
+                framework.offerOf(agent),
+                new ResourceOperation.Reserve(
+                        Optional.empty(), Resources.of(1, 0, 0).reserve(reservation)));
+
+        assertThat(framework.operationStatuses().getFirst().message()).contains("its registry record would have");
+        assertThat(agent.converted()).isEqualTo(Resources.NONE);
+    }
+
+    @Test
+    void shouldRejectAnOperatorsChangeThatExceedsARegistryCommand() {
+        var scene = new Scene();
+        var machines = IntStream.range(0, MaintenanceSchedule.MACHINES_MAX)
+                .mapToObj(i -> new MachineId(Optional.of("\u00e9".repeat(240) + i), Optional.empty()))
+                .toList();
+        var window = new MaintenanceWindow(machines, new Unavailability(Scene.BEGIN, Optional.empty()));
+
+        scene.submit(new Command.UpdateMaintenanceSchedule(TICKET, new MaintenanceSchedule(List.of(window))));
+
+        assertThat(scene.answers()).last().isInstanceOfSatisfying(Effect.Refuse.class, refusal -> {
+            assertThat(refusal.code()).isEqualTo(RefusalCode.CALLER_INVALID);
+            assertThat(refusal.sentence()).contains("its registry record would have");
+        });
     }
 
     private Scene sceneRequiring(Class<?> type) {

@@ -3,12 +3,19 @@ package io.moorage.engine.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
+import io.moorage.api.Filters;
+import io.moorage.api.Reservation;
+import io.moorage.api.ResourceOperation;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import io.moorage.api.scheduler.SchedulerCall.Reconcile;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.DurableChange.PluginEntriesChanged;
 import io.moorage.engine.registry.AppendResult;
+import io.moorage.engine.registry.Registry;
 import io.moorage.engine.scene.CborChanges;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
@@ -17,6 +24,11 @@ import io.moorage.engine.scene.Scene;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LeadershipTest {
@@ -45,6 +57,39 @@ class LeadershipTest {
         assertThat(scene.leadership().parkedTurns()).isZero();
         assertThat(scene.turns()).extracting(Turn::number).isSorted();
         assertThat(scene.live(agent.id()).tasks()).hasSize(1);
+    }
+
+    @Test
+    void shouldCommitATurnThatExceedsACommandInPartsBeforeReleasingIt() {
+        // given
+        var owner = new FakeFramework(scene, "owner").in("web").subscribe();
+        framework.stop();
+        var labels = new TreeMap<>(Map.of("note", "x".repeat(2_000_000)));
+        var reserved = Resources.of(1, 0, 0)
+                .reserve(new Reservation(Reservation.Type.DYNAMIC, new Role("web"), Optional.empty(), labels));
+        var reserve = new SchedulerCall.Accept(
+                List.of(owner.offerOf(agent).id()),
+                List.of(new SchedulerCall.Convert(
+                        Optional.empty(), new ResourceOperation.Reserve(Optional.empty(), reserved))),
+                Filters.DEFAULT);
+        var puts = IntStream.range(0, 3).mapToObj(i -> value("k" + i, 1_000_000));
+        scene.holdCommits();
+        var before = scene.state();
+
+        // when
+        owner.call(Stream.concat(puts, Stream.of(reserve)).toArray(SchedulerCall[]::new));
+        owner.call(value("after", 1));
+
+        // then
+        scene.commit();
+        assertThat(scene.state().equals(before)).isTrue();
+        while (scene.registry().busy()) {
+            scene.commit();
+        }
+        assertThat(scene.registry().appended()).allMatch(command -> command.length <= Registry.COMMAND_BYTES_MAX);
+        assertThat(agent.converted().equals(reserved)).isTrue();
+        assertThat(scene.registry().image().decided().equals(scene.state().decided()))
+                .isTrue();
     }
 
     @Test

@@ -14,8 +14,6 @@ public record AgentLinkConfig(Duration pingInterval, int pingsMissedMax, Duratio
             new AgentLinkConfig(Duration.ofSeconds(15), 5, Duration.ofSeconds(10));
 
     /** What waits to be written to one agent at most; beyond it the agent does not read and its link is closed. */
-    static final int OUTBOUND_BYTES_MAX = 32 * 1024 * 1024;
-
     static final int OUTBOUND_MESSAGES_MAX = 20_000;
 
     /** Links open at once. */

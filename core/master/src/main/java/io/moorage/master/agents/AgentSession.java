@@ -8,6 +8,7 @@ import io.moorage.engine.command.Command;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
+import io.moorage.link.FrameSender;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.RegistrationCheck;
 import io.moorage.link.Requirements;
@@ -18,6 +19,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * {@link #close} come from the loop. When the loop's lane is full it stops reading the socket, so nothing is dropped and the
  * agent waits.
  */
-final class AgentSession {
+final class AgentSession implements FrameSender.Port<ToAgent> {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
     private static final RecordCodec<Frame> FRAMES = RecordCodec.cbor(Frame.class);
     private static final short POLICY_VIOLATION = 1008;
@@ -60,7 +62,7 @@ final class AgentSession {
     private final AtomicBoolean writing = new AtomicBoolean();
     private final AtomicInteger outboundMessages = new AtomicInteger();
     private final AtomicBoolean closedToLoop = new AtomicBoolean();
-    private int outboundBytes;
+    private final FrameSender<ToAgent> sender = new FrameSender<>(this, RecordCodec::cborSize);
     private long pings;
     private Set<String> capabilities = Set.of();
     private final AgentPulse pulse;
@@ -95,12 +97,25 @@ final class AgentSession {
         socket.exceptionHandler(this::failed);
         socket.closeHandler(nothing -> {
             links.vertx().cancelTimer(timer);
+            sender.clear();
+            noteAgentsReason();
             links.closed(this, closeReason);
             if (!ending) {
                 pulse.heard(System.nanoTime()); // a dead host closes nothing
             }
             tellLoopOfClose();
         });
+    }
+
+    /** Only the close frame tells why an agent that is not registered gave up. */
+    private void noteAgentsReason() {
+        var reason = socket.closeReason();
+        if (!ending && reason != null && !reason.isEmpty()) {
+            closeReason = "the agent closed the connection: " + reason.replaceAll("[^ -~]", "?");
+            if (agentId.isEmpty()) {
+                LOG.info("The agent at {} did not register: {}", socket.remoteAddress(), closeReason);
+            }
+        }
     }
 
     /** A frame in pieces that is too large together is dropped by Vert.x, and the link would go on without it. */
@@ -180,29 +195,49 @@ final class AgentSession {
     }
 
     private void write(ToAgent message, int messages) {
+        outboundMessages.addAndGet(-messages);
         if (socket.isClosed() || ending || !supported(message)) {
-            outboundMessages.addAndGet(-messages);
-            return;
-        }
-        var frame = new Frame(LinkProtocol.VERSION, order.next(), order.received(), Optional.of(epoch), message);
-        var bytes = FRAMES.encode(frame);
-        if (bytes.length > LinkProtocol.FRAME_BYTES_MAX) {
-            violate("Cannot send %s to the agent: the message is %d bytes, and the frame limit is %d."
-                    .formatted(message.getClass().getSimpleName(), bytes.length, LinkProtocol.FRAME_BYTES_MAX));
             return;
         }
         if (message instanceof ToAgent.Named) {
             stage = Stage.EXPECTS_REGISTER;
         }
-        outboundBytes += bytes.length;
-        if (outboundBytes > AgentLinkConfig.OUTBOUND_BYTES_MAX) {
-            abort("The agent is not keeping up: %d bytes are queued.".formatted(outboundBytes));
-            return;
+        if (!sender.send(message)) {
+            abort("The agent is not keeping up: %d messages are queued.".formatted(sender.waiting()));
         }
-        socket.writeBinaryMessage(Buffer.buffer(bytes)).onComplete(done -> {
-            outboundBytes -= bytes.length;
-            outboundMessages.addAndGet(-messages);
+    }
+
+    @Override
+    public void write(byte[] frame, Runnable done) {
+        order.next();
+        socket.writeBinaryMessage(Buffer.buffer(frame)).onComplete(written -> {
+            if (written.failed()) {
+                sender.clear();
+            }
+            done.run();
         });
+    }
+
+    @Override
+    public Optional<byte[]> encode(ToAgent message) {
+        var frame = new Frame(LinkProtocol.VERSION, order.peek(), order.received(), Optional.of(epoch), message);
+        return FRAMES.encodeWithin(frame, LinkProtocol.FRAME_BYTES_MAX);
+    }
+
+    /** Closing the link would not help: the agent would reconnect and be sent the same message. */
+    @Override
+    public List<ToAgent> replace(ToAgent message) {
+        if (message instanceof ToAgent.Launch launch && agentId.isPresent()) {
+            return new OversizedLaunch(launch, part -> encode(part).isPresent(), this::understand)
+                    .split(agentId.orElseThrow(), Instant.now());
+        }
+        LOG.error(
+                "Cannot send {} to agent '{}': it has {} bytes (limit {}).",
+                message.getClass().getSimpleName(),
+                agentId.map(AgentId::value).orElse("unregistered"),
+                RecordCodec.cborSize(message),
+                LinkProtocol.FRAME_BYTES_MAX);
+        return List.of();
     }
 
     /** From any thread; after what was sent before. */

@@ -9,6 +9,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.ServerWebSocket;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -179,7 +180,10 @@ final class HostSession {
 
     /** Asks and waits for the answer. */
     FromHost ask(ToHost message) {
-        var bytes = bytes(message);
+        return ask(bytes(message));
+    }
+
+    private FromHost ask(Buffer bytes) {
         var expected = new CompletableFuture<Buffer>();
         answer = expected;
         asked = true;
@@ -193,6 +197,14 @@ final class HostSession {
         } catch (CodecException e) {
             throw broken(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Like {@link #ask(ToHost)}, but returns empty without sending if the message is too large. */
+    Optional<FromHost> askIfItFits(ToHost message) {
+        var bytes = HostProtocol.TO_HOST.encode(message);
+        return bytes.length > HostProtocol.MESSAGE_BYTES_MAX
+                ? Optional.empty()
+                : Optional.of(ask(Buffer.buffer(bytes)));
     }
 
     private static Buffer bytes(ToHost message) {

@@ -6,15 +6,19 @@ import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoListener;
 import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.hosting.RemoteFailureException;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 
 /** A scheduler in another process, as one of this: each call is asked over the link and waited for on the plugin's thread. */
 final class RemoteFactory implements SchedulerFactory {
@@ -55,19 +59,41 @@ final class RemoteFactory implements SchedulerFactory {
         return new IoListener() {
             @Override
             public Batch on(Delivery delivery) {
-                return deliver(number -> new ToHost.Deliver(number, delivery));
+                return deliver(delivery);
             }
 
             @Override
             public Batch onIo(IoDelivery delivery) {
-                return deliver(number -> new ToHost.DeliverIo(number, delivery));
+                long number = ++calls;
+                return batch(number, session.ask(new ToHost.DeliverIo(number, delivery)));
             }
         };
     }
 
-    private Batch deliver(LongFunction<ToHost> message) {
+    /** Offers that exceed one message become several events, whose calls form one batch. */
+    private Batch deliver(Delivery delivery) {
         long call = ++calls;
-        return switch (session.ask(message.apply(call))) {
+        var message = new ToHost.Deliver(call, delivery);
+        if (!(delivery.event() instanceof SchedulerEvent.Offers(var offers)) || offers.size() < 2) {
+            return batch(call, session.ask(message));
+        }
+        return session.askIfItFits(message)
+                .map(response -> batch(call, response))
+                .orElseGet(() -> {
+                    var all = new ArrayList<SchedulerCall>();
+                    int half = offers.size() / 2;
+                    var entropy = new SplittableRandom(delivery.entropy());
+                    for (var part : List.of(offers.subList(0, half), offers.subList(half, offers.size()))) {
+                        all.addAll(deliver(new Delivery(
+                                        delivery.now(), entropy.nextLong(), new SchedulerEvent.Offers(part)))
+                                .calls());
+                    }
+                    return new Batch(all);
+                });
+    }
+
+    private Batch batch(long call, FromHost response) {
+        return switch (response) {
             case FromHost.Returned returned when returned.call() == call && whole(returned.batch()) -> returned.batch();
             case FromHost.Failed failed when failed.call() == call -> throw failure(failed);
             case FromHost other -> throw unexpected(other);

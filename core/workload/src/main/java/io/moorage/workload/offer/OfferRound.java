@@ -1,12 +1,10 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Role;
-import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
@@ -27,10 +25,7 @@ import java.util.Set;
 public final class OfferRound<K, G, W> {
     /** The maximum number of launches per round, which keeps a turn well within the callback time limit. */
     public static final int LAUNCHES_MAX = 2_000;
-    /**
-     * The limit on the total length of commands and environments per round, which keeps the batch within its size
-     * limit.
-     */
+    /** The limit on the total {@link TaskSize} per round, which keeps the batch within its size limit. */
     public static final int LAUNCH_CHARS_MAX = 4 * 1024 * 1024;
     /** Of all records that frameworks keep of what one round launches, for the same reason. */
     static final int RECORD_CHARS_MAX = 2 * 1024 * 1024;
@@ -150,27 +145,9 @@ public final class OfferRound<K, G, W> {
         ledgers.answered(kind, offer, OfferMatcher.Answer.YES, turn.now());
         for (var task : tasks) {
             launched++;
-            chars += chars(task);
+            chars += TaskSize.of(task);
             recordChars += RECORD_CHARS + offer.attributeChars();
         }
-    }
-
-    private static long chars(TaskInfo task) {
-        var command = task.executor()
-                .filter(ExecutorInfo::custom)
-                .map(ExecutorInfo::command)
-                .orElse(task.command());
-        long sum = (long) command.value().length() + task.data().length();
-        for (var argument : command.arguments()) {
-            sum += argument.length();
-        }
-        for (var uri : command.uris()) {
-            sum += uri.value().length();
-        }
-        for (var entry : command.environment().entrySet()) {
-            sum += entry.getKey().length() + entry.getValue().length();
-        }
-        return sum;
     }
 
     /** A round that is full says nothing of what is left, so it filters nothing. */

@@ -10,6 +10,7 @@ import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.gang.Gang;
 import io.moorage.workload.gang.GangPlacer;
 import io.moorage.workload.gang.Member;
+import io.moorage.workload.offer.TaskSize;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,9 +20,6 @@ import java.util.stream.IntStream;
 
 /** The gang jobs that are ready to start. */
 final class GangLaunches {
-    /** An estimate of the encoded size of one input. */
-    private static final int INPUT_CHARS = 128;
-
     private final BatchState state;
     private final GangPlacer placer = new GangPlacer(this::launch);
     private final Set<Job> ready = new LinkedHashSet<>();
@@ -83,9 +81,7 @@ final class GangLaunches {
                 return member.task(variables);
             }));
         }
-        long inputs =
-                tasks.getFirst().files().map(files -> files.inputs().size()).orElse(0);
-        launchedChars += chars(job.definition()) + inputs * tasks.size() * INPUT_CHARS;
+        launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();
         if (launchedChars > JobLimits.GANG_CHARS_MAX) {
             clear(turn); // The others go into the next batch.
         }

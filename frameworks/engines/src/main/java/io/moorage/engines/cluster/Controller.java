@@ -13,6 +13,7 @@ import io.moorage.workload.gang.Gang;
 import io.moorage.workload.gang.GangPlacer;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.offer.TaskSize;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
@@ -27,7 +28,7 @@ import java.util.Set;
 
 /** Handles the master's events, and keeps the launch queue equal to what the clusters lack. */
 public final class Controller implements EventDispatcher.Planner {
-    /** The size of environments after which a turn launches no more, which keeps its batch within the limit. */
+    /** The size of tasks after which a turn launches no more, which keeps its batch within the limit. */
     private static final int LAUNCH_CHARS_MAX = 1024 * 1024;
 
     private final Clusters clusters;
@@ -86,9 +87,7 @@ public final class Controller implements EventDispatcher.Planner {
                         cluster,
                         clusters.spec(cluster).component(place.member().component()))
                 .launch(turn, place);
-        launchChars += task.command().environment().values().stream()
-                .mapToLong(String::length)
-                .sum();
+        launchChars += TaskSize.of(task);
         if (launchChars > LAUNCH_CHARS_MAX) {
             waiting.values().forEach(ids -> ids.forEach(id -> placer.cancel(turn, id)));
             clusters.markAllChanged();

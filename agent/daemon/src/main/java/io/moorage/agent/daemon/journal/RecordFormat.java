@@ -15,7 +15,6 @@ final class RecordFormat {
     static final int VERSION = 3;
 
     static final int HEADER_BYTES = 22;
-    static final int PAYLOAD_BYTES_MAX = 32 * 1024 * 1024;
 
     /** A {@code JournalRecord} in CBOR. */
     static final byte TYPE_RECORD = 1;
@@ -50,7 +49,7 @@ final class RecordFormat {
             return null;
         }
         int length = file.getInt(position + 4);
-        if (length < 0 || length > PAYLOAD_BYTES_MAX || length > file.limit() - position - HEADER_BYTES) {
+        if (length < 0 || length > file.limit() - position - HEADER_BYTES) {
             return null;
         }
         var bytes = file.slice(position, HEADER_BYTES + length);

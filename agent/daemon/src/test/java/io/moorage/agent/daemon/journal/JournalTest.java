@@ -43,6 +43,23 @@ class JournalTest {
     @TempDir
     Path directory;
 
+    /** A task of 12 MiB appears three times in its snapshot record. */
+    @Test
+    void shouldReadBackALargeRecord() throws Exception {
+        // given
+        append(List.of(new JournalRecord.BootSeen("boot-1"), launch("t-1", "x".repeat(12 << 20))));
+        try (var journal = Journal.open(directory, salts)) {
+            journal.snapshot(journal.recovery().image());
+        }
+
+        // when
+        var recovery = Recovery.read(directory);
+
+        // then
+        assertThat(recovery.reports()).isEmpty();
+        assertThat(recovery.image().taskCount()).isEqualTo(1);
+    }
+
     @Test
     void shouldReadBackWhatWasAppended() throws Exception {
         // given
@@ -281,12 +298,16 @@ class JournalTest {
     }
 
     private static JournalRecord launch(String task) {
+        return launch(task, "b");
+    }
+
+    private static JournalRecord launch(String task, String variable) {
         var info = new TaskInfo(
                 new TaskId(task),
                 task,
                 new AgentId("a-1"),
                 Resources.of(0.1, 32, 0),
-                CommandInfo.shell("sleep 1", Map.of("A", "b")),
+                CommandInfo.shell("sleep 1", Map.of("A", variable)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -296,7 +317,7 @@ class JournalTest {
                 new FrameworkId("f-1"),
                 info,
                 "/agent-data/" + task,
-                new TreeMap<>(),
+                info.command().environment(),
                 "00"));
     }
 }
