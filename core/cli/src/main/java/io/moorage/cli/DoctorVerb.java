@@ -14,20 +14,25 @@ import io.moorage.cli.plugin.PluginTables;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 
 @Command(
         name = "doctor",
         description = "Check the client, masters and agents for problems; exits with 0 if there are none.")
 final class DoctorVerb extends AskingVerb {
+    private static final long CLOCK_DIFFERENCE_SECONDS_MAX = 60;
     private static final double BYTES_PER_MIB = 1 << 20;
 
     private record Finding(boolean good, boolean warning, String subject, String sentence) {}
 
     private final List<Finding> findings = new ArrayList<>();
+    private final Set<String> clockWarnings = new LinkedHashSet<>();
+    private boolean clockCompared;
     private ExitCode worst = ExitCode.OK;
     private Optional<DiskCheck> localDisk = Optional.empty();
 
@@ -91,6 +96,7 @@ final class DoctorVerb extends AskingVerb {
                 bad("plugin", sentence + " " + plugin.path("reason").asText(""));
             }
         }
+        clockWarnings.forEach(warning -> findings.add(new Finding(true, true, "clock", warning)));
         for (JsonNode plugin : plugins.path("agent_plugins")) {
             if (List.of("FAILED", "UNHEALTHY").contains(plugin.path("state").asText())) {
                 bad(
@@ -106,11 +112,25 @@ final class DoctorVerb extends AskingVerb {
 
     /** Stored workloads keep running, so their violations do not change the exit code. */
     private void policyViolations(MasterClient master, String plugin) {
-        master.get("/moorage/v1/explain/work/" + MasterClient.query(plugin) + "/")
-                .json()
-                .path("violations")
+        var report = master.get("/moorage/v1/explain/work/" + MasterClient.query(plugin) + "/")
+                .json();
+        clock(report.path("clock"));
+        report.path("violations")
                 .forEachEntry((id, message) -> findings.add(
                         new Finding(true, true, "policy", "%s '%s': %s".formatted(plugin, id, message.asText()))));
+    }
+
+    private void clock(JsonNode clock) {
+        clock.path("warnings").forEach(warning -> clockWarnings.add(warning.asText()));
+        if (clock.has("nowMillis") && !clockCompared) {
+            clockCompared = true;
+            long ahead =
+                    (clock.path("nowMillis").asLong() - surroundings().clock().millis()) / 1000;
+            if (Math.abs(ahead) >= CLOCK_DIFFERENCE_SECONDS_MAX) {
+                clockWarnings.add("The leader's clock is %d s %s this host's. Synchronize both."
+                        .formatted(Math.abs(ahead), ahead > 0 ? "ahead of" : "behind"));
+            }
+        }
     }
 
     private void grid(JsonNode grid) {

@@ -5,6 +5,7 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.endpoints.ProcessLog;
+import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
@@ -264,7 +265,7 @@ public final class Master implements AutoCloseable {
                 limits.engine().enforcing(config.identity().launchPolicy()),
                 CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
-                clock,
+                new SteadyClock(clock),
                 new Outlet());
         allocator = allocatorZip.map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
         vertx = Vertx.vertx(new VertxOptions()

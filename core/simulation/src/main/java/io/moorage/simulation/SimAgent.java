@@ -256,7 +256,7 @@ public final class SimAgent implements SimLink.End {
         }
         world.reach("agent " + input.getClass().getSimpleName());
         boolean leaves = image().drain().isPresent() || image().gone();
-        var outputs = engine.get().handle(input, world.now(), world.bits());
+        var outputs = engine.get().handle(input, world.wallClock(), world.bits());
         if (leaves) {
             requireNoLaunch(outputs);
         }
@@ -378,6 +378,11 @@ public final class SimAgent implements SimLink.End {
         links.values().forEach(link -> link.sendToMaster(message));
     }
 
+    void clockStepped(Duration step) {
+        wakeAt = Optional.empty();
+        handle(new AgentInput.ClockStepped(step));
+    }
+
     private void wake() {
         var next = engine.flatMap(AgentEngine::nextDeadline);
         if (next.isEmpty() || wakeAt.filter(at -> !at.isAfter(next.get())).isPresent()) {
@@ -385,7 +390,7 @@ public final class SimAgent implements SimLink.End {
         }
         wakeAt = next;
         int mine = life;
-        world.at(next.get(), () -> {
+        world.atWallClock(next.get(), () -> {
             if (mine == life && wakeAt.equals(next)) {
                 wakeAt = Optional.empty();
                 handle(new AgentInput.Deadline());

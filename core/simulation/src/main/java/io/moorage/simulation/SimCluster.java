@@ -352,6 +352,15 @@ public final class SimCluster {
                 .count();
     }
 
+    /** Steps the clocks of all hosts; back if negative. Processes that are down find the new time when they start. */
+    public void stepClock(Duration step) {
+        world.trace("-- the clocks are stepped by %s", step);
+        world.reach("fault clock stepped");
+        world.stepClock(step);
+        masters.all().forEach(one -> one.clockStepped(step));
+        agents.forEach(agent -> agent.clockStepped(step));
+    }
+
     /** Ends all faults and starts what is down. */
     public void heal() {
         world.trace("-- healing");

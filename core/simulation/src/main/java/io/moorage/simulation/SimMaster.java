@@ -40,6 +40,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -72,6 +73,7 @@ public final class SimMaster {
     private final Set<Bug> bugs = EnumSet.noneOf(Bug.class);
     private final Set<StatusUuid> toldOperations = new HashSet<>();
     private final SimAllocators allocators;
+    private final Map<PluginId, Duration> clockSteps = new HashMap<>();
     private Optional<Instant> wakeAt = Optional.empty();
     private DecidedImage image;
     private CountingCodec codec;
@@ -295,8 +297,8 @@ public final class SimMaster {
         streams = Optional.of(
                 new SimStreams(world, epoch, this::alive, command -> post(() -> submit(epoch, command)), bugs));
         replication.orElseThrow().began(epoch.term(), image);
-        current.begin(world.now());
-        current.passTime(world.now()); // as production does before any scheduler can have subscribed
+        current.begin(world.wallClock());
+        current.passTime(world.wallClock()); // as production does before any scheduler can have subscribed
         for (var id : factories.keySet()) {
             if (mayRun(id, image.decided())) {
                 startPlugin(epoch, id, image.decided().plugin(id));
@@ -385,6 +387,7 @@ public final class SimMaster {
         replication.ifPresent(SimReplication::ended);
         plugins.values().forEach(SimPlugin::stop);
         plugins.clear();
+        clockSteps.clear();
         wakeAt = Optional.empty();
         offersAsked = false;
         confirmations.clear();
@@ -402,6 +405,22 @@ public final class SimMaster {
         world.reach("fault plugin stopped");
         plugin.stop();
         stopped(id, plugin, after);
+    }
+
+    /** Handles a step of the clock as the master's loop and the plugin host do. */
+    void clockStepped(Duration step) {
+        wakeAt = Optional.empty();
+        leadership.ifPresent(current -> current.clockStepped(step, world.wallClock()));
+        for (var id : List.copyOf(plugins.keySet())) {
+            clockSteps.merge(id, step, Duration::plus);
+            restartPlugin(id, Duration.ofMillis(200));
+        }
+        after();
+    }
+
+    /** Returns the step that a plugin's next scheduler is told of. */
+    Duration takeClockStep(PluginId id) {
+        return Objects.requireNonNullElse(clockSteps.remove(id), Duration.ZERO);
     }
 
     /** The link of a scheduler's process is lost; the process returns after that time and begins from committed state. */
@@ -548,7 +567,7 @@ public final class SimMaster {
     void submit(Command command) {
         process.run(() -> leadership.ifPresent(current -> {
             world.reach("command " + command.getClass().getSimpleName());
-            current.submit(command, world.now());
+            current.submit(command, world.wallClock());
             after();
         }));
     }
@@ -570,7 +589,9 @@ public final class SimMaster {
             post(() -> {
                 offersAsked = false;
                 leadership.ifPresent(this::makeOffers);
-                if (leadership.filter(current -> current.offersDue(world.now())).isPresent()) {
+                if (leadership
+                        .filter(current -> current.offersDue(world.wallClock()))
+                        .isPresent()) {
                     after(); // the cycle left something to who is asked last
                 }
                 wake();
@@ -581,22 +602,23 @@ public final class SimMaster {
 
     private void makeOffers(Leadership current) {
         allocation.look(current); // what the cycle itself changed is looked at before the next
-        explanations.ask(current, world.now());
-        current.makeOffers(world.now());
+        explanations.ask(current, world.wallClock());
+        current.makeOffers(world.wallClock());
     }
 
     private void wake() {
-        var next =
-                leadership.filter(current -> process.running()).flatMap(current -> current.nextDeadline(world.now()));
+        var next = leadership
+                .filter(current -> process.running())
+                .flatMap(current -> current.nextDeadline(world.wallClock()));
         if (next.isEmpty() || wakeAt.filter(at -> !at.isAfter(next.get())).isPresent()) {
             return;
         }
         wakeAt = next;
         int mine = life;
-        world.at(next.get(), () -> {
+        world.atWallClock(next.get(), () -> {
             if (mine == life && wakeAt.equals(next)) {
                 wakeAt = Optional.empty();
-                process.run(() -> leadership.ifPresent(current -> current.passTime(world.now())));
+                process.run(() -> leadership.ifPresent(current -> current.passTime(world.wallClock())));
                 after();
             }
         });
@@ -618,7 +640,7 @@ public final class SimMaster {
         replication.ifPresent(own -> own.released(released));
         turn.effects().forEach(effect -> perform(epoch, effect));
         var running = plugins.values().stream().map(SimPlugin::incarnation).toList();
-        inverseOffers.brokenBy(turn, running, world.now()).ifPresent(this::breakWorld);
+        inverseOffers.brokenBy(turn, running, world.wallClock()).ifPresent(this::breakWorld);
     }
 
     private void breakWorld(String sentence) {

@@ -66,7 +66,8 @@ public final class SimPlugin {
 
     void start(PluginState state) {
         scheduler = factory.create(
-                new Start(incarnation, new TreeMap<>(state.entries()), world.now(), world.bits(), Map.of()));
+                new Start(incarnation, new TreeMap<>(state.entries()), world.wallClock(), world.bits(), Map.of())
+                        .withClockStep(master.takeClockStep(id)));
         master.submit(
                 new Command.SubscribePlugin(id, incarnation, factory.describe().framework()));
     }
@@ -92,7 +93,7 @@ public final class SimPlugin {
 
     private void handleIo(IoEvent event) {
         if (running) {
-            send(new IoDelivery(world.now(), world.bits(), event).deliverTo(scheduler));
+            send(new IoDelivery(world.wallClock(), world.bits(), event).deliverTo(scheduler));
         }
     }
 
@@ -120,7 +121,7 @@ public final class SimPlugin {
     void setTimer(String name, Instant at) {
         long number = ++nextTimer;
         timers.put(name, number);
-        world.at(at, () -> {
+        world.atWallClock(at, () -> {
             if (running && Long.valueOf(number).equals(timers.get(name))) {
                 timers.remove(name);
                 deliver(new SchedulerEvent.TimerFired(name));
@@ -155,7 +156,7 @@ public final class SimPlugin {
         }
         try {
             boolean closely = world.reachClosely("delivery " + event.getClass().getSimpleName());
-            var delivery = new Delivery(world.now(), world.bits(), event);
+            var delivery = new Delivery(world.wallClock(), world.bits(), event);
             var batch = scheduler.on(closely ? DELIVERIES.decode(DELIVERIES.encode(delivery)) : delivery);
             for (var call : batch.calls()) {
                 closely |= world.reachClosely("said " + call.getClass().getSimpleName());

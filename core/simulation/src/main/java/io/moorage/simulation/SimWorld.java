@@ -25,6 +25,7 @@ public final class SimWorld {
     private final ArrayDeque<Line> trace = new ArrayDeque<>();
     private final Map<String, Long> reached = new HashMap<>();
     private Instant now = BEGIN;
+    private Duration clockSteps = Duration.ZERO;
     private long order;
 
     private record Event(Instant at, long order, Runnable action) implements Comparable<Event> {
@@ -53,6 +54,20 @@ public final class SimWorld {
 
     public Instant now() {
         return now;
+    }
+
+    /** Returns what the hosts' clocks show. It differs from {@link #now}, the elapsed time, once they have been stepped. */
+    public Instant wallClock() {
+        return now.plus(clockSteps);
+    }
+
+    void stepClock(Duration step) {
+        clockSteps = clockSteps.plus(step);
+    }
+
+    /** Runs an action after the time that remains until the hosts' clocks show {@code at}. */
+    void atWallClock(Instant at, Runnable action) {
+        at(at.equals(Instant.MAX) || at.equals(Instant.MIN) ? at : at.minus(clockSteps), action);
     }
 
     /** Since it began. */

@@ -55,7 +55,9 @@ public final class MasterTrust {
     private synchronized Identity identity() {
         Instant now = clock.instant();
         var present = identity;
-        if (present == null || present.ages(now)) {
+        if (present == null
+                || present.ages(now)
+                || now.isBefore(present.certificate().getNotBefore().toInstant())) {
             var key = Identity.newKey();
             var certificate = authority.issue(key.getPublic(), new Peer(PeerRole.MASTER, "master"), hosts, now);
             present = new Identity(key.getPrivate(), certificate, authority.certificate());

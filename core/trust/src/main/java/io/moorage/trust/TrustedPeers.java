@@ -51,7 +51,9 @@ public final class TrustedPeers extends CertificateCheck {
                     "The certificate of %s expired at %s. Join again with a new token: 'moor agent join TOKEN'."
                             .formatted(peer, certificate.getNotAfter().toInstant()));
         }
-        if (now.isBefore(certificate.getNotBefore().toInstant())) {
+        // The authority never postdates, so a later start means that a clock was wrong. Rejecting the peer would also
+        // block its renewal.
+        if (now.plus(Authority.LIFE).isBefore(certificate.getNotBefore().toInstant())) {
             throw new CertificateException(
                     "The certificate of %s is not valid until %s, and the local time is %s. Synchronize the clocks of both hosts."
                             .formatted(peer, certificate.getNotBefore().toInstant(), now));

@@ -43,7 +43,7 @@ class TrustedPeersTest {
     }
 
     @Test
-    void shouldSayWhyACertificateIsRefused() {
+    void shouldSayWhyACertificateIsRefused() throws Exception {
         // given
         var cluster = new TestCluster(dir, "one");
         var other = new TestCluster(dir, "two");
@@ -58,7 +58,12 @@ class TrustedPeersTest {
                         .verify(agent))
                 .hasMessageContaining("of agent 'a1' expired at")
                 .hasMessageContaining("moor agent join TOKEN");
-        assertThatThrownBy(() -> trusting(cluster, now.minus(Duration.ofHours(1)), PeerRole.AGENT)
+        // It was issued while a clock was a day ahead.
+        assertThat(trusting(cluster, now.minus(Duration.ofDays(1)), PeerRole.AGENT)
+                        .verify(agent)
+                        .role())
+                .isEqualTo(PeerRole.AGENT);
+        assertThatThrownBy(() -> trusting(cluster, now.minus(Duration.ofDays(91)), PeerRole.AGENT)
                         .verify(agent))
                 .hasMessageContaining("Synchronize the clocks");
         // The authority itself is nobody, though its certificate bears its own signature.

@@ -1,6 +1,7 @@
 package io.moorage.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
@@ -17,17 +18,23 @@ import io.moorage.api.scheduler.SchedulerCall.Respond;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerEvent.Requested;
+import io.moorage.api.scheduler.Start;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.state.ClockCorrection;
+import io.moorage.workload.state.StoredTime;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * A base class for schedulers that handle each event in one {@link Turn}. It dispatches the event or HTTP request,
@@ -49,8 +56,11 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
     /** A week, as Marathon's and Chronos' default. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofDays(7);
 
+    private static final SchedulerEvent CORRECTION_CONTINUES = new SchedulerEvent.TimerFired(ClockCorrection.TIMER);
+
     private final Logger log = System.getLogger(getClass().getName());
     private final RoundLimit roundLimit = new RoundLimit();
+    private final ClockCorrection clock = new ClockCorrection();
 
     /**
      * Describes a framework in role {@code *} with a failover timeout of one week.
@@ -79,7 +89,7 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         var turn = new Turn(delivery, roundLimit.launchesMax());
         if (delivery.event() instanceof Requested requested) {
             respond(turn, requested);
-        } else {
+        } else if (!delivery.event().equals(CORRECTION_CONTINUES)) {
             if (delivery.event() instanceof SchedulerEvent.Subscribed && this instanceof AdmittedWorkloads stored) {
                 turn.call(stored.declaration());
             }
@@ -88,15 +98,43 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         settle(turn);
         var batch = turn.toBatch();
         roundLimit.observe(delivery.event(), batch);
-        return batch;
+        return clock.addWrites(batch, turn.now());
     }
 
     @Override
     public final Batch onIo(IoDelivery delivery) {
-        var turn = new Turn(delivery.now(), delivery.entropy());
-        onIoEvent(turn, delivery.event());
+        return runInTurn(delivery.now(), delivery.entropy(), turn -> onIoEvent(turn, delivery.event()));
+    }
+
+    /**
+     * Runs an action in a turn of its own, for callbacks such as those of {@link io.moorage.api.scheduler.StateLimitListener}.
+     *
+     * @since 0.3
+     */
+    protected final Batch runInTurn(Instant now, long entropy, Consumer<Turn> action) {
+        var turn = new Turn(now, entropy);
+        action.accept(turn);
         settle(turn);
-        return turn.toBatch();
+        return clock.addWrites(turn.toBatch(), turn.now());
+    }
+
+    /**
+     * Returns the state to load, in which the given times are corrected for steps of the clock. Call it once, in the
+     * constructor.
+     *
+     * @since 0.3
+     */
+    protected final SortedMap<String, Blob> correctedState(Start start, List<StoredTime> times) {
+        return clock.correct(start, times);
+    }
+
+    /**
+     * Returns warnings about the caller's workloads that have times in the future, for {@code moor doctor}.
+     *
+     * @since 0.3
+     */
+    protected List<String> clockWarnings(Turn turn) {
+        return List.of();
     }
 
     /** Handles the result of a {@link Turn#io} call. By default, it is ignored. */
@@ -151,6 +189,11 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
         if (id.isEmpty()) {
             var json = JsonText.object();
             violations(turn).forEach(json.putObject("violations")::put);
+            var warnings = json.putObject("clock")
+                    .put("nowMillis", turn.now().toEpochMilli())
+                    .putArray("warnings");
+            clock.warning(turn.now()).ifPresent(warnings::add);
+            clockWarnings(turn).forEach(warnings::add);
             return Answer.json(200, json);
         }
         return waiting(turn, id)

@@ -2,10 +2,12 @@ package io.moorage.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.StateLoader;
 import io.moorage.batch.http.Api;
@@ -13,25 +15,27 @@ import io.moorage.batch.http.BatchKind;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class BatchScheduler extends TurnScheduler implements StoredSpecs {
+final class BatchScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
     private static final Logger LOG = System.getLogger(BatchScheduler.class.getName());
 
     private final BatchEngine engine;
     private final BatchKind api;
 
     BatchScheduler(Start start, FrameworkInfo framework) {
-        engine = new BatchEngine(StateLoader.load(start.state()), framework);
+        engine = new BatchEngine(StateLoader.load(correctedState(start, StateLoader.TIMES)), framework);
         api = new BatchKind(engine, new Api(engine));
         engine.state().runIn(start.incarnation().epoch().clusterId());
         engine.state()
@@ -67,6 +71,16 @@ final class BatchScheduler extends TurnScheduler implements StoredSpecs {
     public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
         return engine.state().jobs().stream()
                 .map(each -> Map.entry(each.id(), each.definition().spec()));
+    }
+
+    @Override
+    public Batch trimHistory(Instant now, long entropy, boolean urgent) {
+        return urgent ? runInTurn(now, entropy, engine::forgetOldest) : Batch.NOTHING;
+    }
+
+    @Override
+    public boolean acceptsWhenFull(Request request, Instant now) {
+        return KindRoutes.addsNothing(api, new Turn(now, 0), request);
     }
 
     @Override

@@ -3,12 +3,15 @@ package io.moorage.cron;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.cron.engine.CronEngine;
+import io.moorage.cron.engine.EarlySlots;
 import io.moorage.cron.engine.StateLoader;
 import io.moorage.cron.http.Api;
 import io.moorage.cron.http.CronKind;
@@ -16,26 +19,36 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class CronScheduler extends TurnScheduler implements StoredSpecs {
+final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
     private static final Logger LOG = System.getLogger(CronScheduler.class.getName());
 
+    private static final int WARNINGS_MAX = 10;
+
     private final CronEngine engine;
+    private final Api routes;
     private final CronKind api;
 
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter) {
-        engine = new CronEngine(StateLoader.load(start.state(), start.now()), retryAfter, framework);
-        api = new CronKind(engine, new Api(engine, start.config()));
+        engine = new CronEngine(
+                StateLoader.load(correctedState(start, StateLoader.times(retryAfter)), start.now()),
+                retryAfter,
+                framework);
+        routes = new Api(engine, start.config());
+        api = new CronKind(engine, routes);
         ClusterLineage.restoredAt(start.incarnation().epoch().clusterId())
                 .ifPresent(engine.state()::restoredFromBackup);
         engine.state()
@@ -88,6 +101,29 @@ final class CronScheduler extends TurnScheduler implements StoredSpecs {
     public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
         return engine.state().jobs().stream()
                 .map(each -> Map.entry(each.name().value(), each.definition().spec()));
+    }
+
+    @Override
+    protected List<String> clockWarnings(Turn turn) {
+        return engine.state()
+                .jobs(turn.caller())
+                .flatMap(job ->
+                        EarlySlots.warning(job, turn.now())
+                                .map(warning -> "Job '%s': %s".formatted(job.name(), warning))
+                                .stream())
+                .limit(WARNINGS_MAX)
+                .toList();
+    }
+
+    @Override
+    public Batch trimHistory(Instant now, long entropy, boolean urgent) {
+        return urgent ? runInTurn(now, entropy, turn -> engine.state().trimHistories()) : Batch.NOTHING;
+    }
+
+    @Override
+    public boolean acceptsWhenFull(Request request, Instant now) {
+        var turn = new Turn(now, 0);
+        return KindRoutes.addsNothing(api, turn, request) || routes.addsNothing(turn, request);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.moorage.engines;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.template.Templates;
@@ -15,11 +17,12 @@ import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeRoutes;
+import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Connects the master's events and requests to the clusters. */
-final class EnginesScheduler extends TurnScheduler implements StoredSpecs {
+final class EnginesScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
 
     private final Clusters clusters;
@@ -56,6 +59,16 @@ final class EnginesScheduler extends TurnScheduler implements StoredSpecs {
         return clusters.all().values().stream()
                 .flatMap(cluster -> clusters.spec(cluster).components().values().stream()
                         .map(component -> Map.entry(cluster.id(), cluster.taskSpec(component))));
+    }
+
+    @Override
+    public Batch trimHistory(Instant now, long entropy, boolean urgent) {
+        return Batch.NOTHING; // It stores only the last failures of existing clusters.
+    }
+
+    @Override
+    public boolean acceptsWhenFull(Request request, Instant now) {
+        return KindRoutes.addsNothing(new EngineKind(clusters, controller), new Turn(now, 0), request);
     }
 
     @Override

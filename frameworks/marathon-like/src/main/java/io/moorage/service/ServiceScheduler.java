@@ -3,20 +3,24 @@ package io.moorage.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.service.autoscale.Autoscaler;
 import io.moorage.service.discovery.Discovery;
 import io.moorage.service.engine.AddressPolicy;
+import io.moorage.service.engine.HistoryTrimmer;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
 import io.moorage.service.events.EventBus;
 import io.moorage.service.http.Api;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
+import io.moorage.service.http.ReducingRequests;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
@@ -29,7 +33,9 @@ import io.moorage.workload.spec.TaskSpec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,7 +43,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
+final class ServiceScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
     private static final Logger LOG = System.getLogger(ServiceScheduler.class.getName());
 
     private final ServiceEngine engine;
@@ -52,7 +58,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
     ServiceScheduler(
             Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork, Duration volumeRetention) {
         this.defaultNetwork = defaultNetwork;
-        var stored = new TreeMap<>(start.state());
+        var stored = new TreeMap<>(correctedState(start, StateLoader.TIMES));
         stored.remove(EventBus.STATE_KEY);
         var proxies = take(stored, Discovery.KEY);
         var decisions = take(stored, Autoscaler.KEY);
@@ -117,6 +123,10 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
         return engine.volumeRoutes().answer(turn, request);
     }
 
+    private ServiceKind kind(Request request) {
+        return KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api;
+    }
+
     private Response route(Turn turn, Request request) {
         var path = request.path() + "/";
         if (path.startsWith("/v2/discovery/")) {
@@ -125,7 +135,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
         if (path.startsWith("/v2/autoscale/")) {
             return autoscaler.handle(turn, Call.of(request).from(2));
         }
-        return (KindRoutes.kindOf(request).equals(Optional.of(PodKind.NAME)) ? pods : api)
+        return kind(request)
                 .handle(
                         turn,
                         defaultNetwork.map(network -> network.applyTo(request)).orElse(request));
@@ -155,6 +165,31 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs {
                 .forEach(app -> AddressPolicy.violation(turn.caller(), app.definition())
                         .ifPresent(message -> found.putIfAbsent(app.id().value(), message)));
         return found;
+    }
+
+    @Override
+    protected List<String> clockWarnings(Turn turn) {
+        var latest = turn.now().plus(Duration.ofMinutes(1));
+        return engine.view(turn).apps().stream()
+                .filter(app -> app.version().isAfter(latest))
+                .limit(1)
+                .map(app ->
+                        "App '%s' has version %s, which is in the future. New versions follow it until the clock catches up; nothing waits for them."
+                                .formatted(app.id(), app.version()))
+                .toList();
+    }
+
+    @Override
+    public Batch trimHistory(Instant now, long entropy, boolean urgent) {
+        return runInTurn(now, entropy, turn -> new HistoryTrimmer(engine.state()).trim(urgent));
+    }
+
+    @Override
+    public boolean acceptsWhenFull(Request request, Instant now) {
+        var turn = new Turn(now, 0);
+        return KindRoutes.kindOf(request).isPresent()
+                ? KindRoutes.addsNothing(kind(request), turn, request)
+                : new ReducingRequests(engine, turn).includes(request);
     }
 
     @Override

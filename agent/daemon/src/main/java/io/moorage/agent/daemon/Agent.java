@@ -33,6 +33,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.codec.RecordCodec;
+import io.moorage.endpoints.SteadyClock;
 import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -203,7 +204,8 @@ public final class Agent implements AutoCloseable {
 
     private CallerGate gate(AskedMasters masters) {
         return new CallerGate(
-                settings.authenticate() ? Optional.of(masters) : Optional.empty(), InstantSource.system());
+                settings.authenticate() ? Optional.of(masters) : Optional.empty(),
+                new SteadyClock(InstantSource.system()));
     }
 
     /** As Mesos' operators know an agent. */

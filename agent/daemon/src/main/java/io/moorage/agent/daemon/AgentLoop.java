@@ -8,6 +8,7 @@ import io.moorage.agent.engine.AgentInput;
 import io.moorage.agent.engine.AgentOutput;
 import io.moorage.agent.engine.ExecutorCall;
 import io.moorage.agent.engine.JournalRecord;
+import io.moorage.endpoints.SteadyClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,17 +49,20 @@ final class AgentLoop implements AutoCloseable {
     private final AgentEngine engine;
     private final Journal journal;
     private final Effects effects;
-    private final InstantSource clock;
+    private final SteadyClock clock;
     private final LongSupplier entropy;
     private final Thread thread = new Thread(this::run, "agent-loop");
     private volatile AgentImage image;
     private volatile boolean closing;
 
+    /** The steps of the clock that the engine has been told of. */
+    private Duration clockSteps = Duration.ZERO;
+
     AgentLoop(AgentEngine engine, Journal journal, Effects effects, InstantSource clock, LongSupplier entropy) {
         this.engine = engine;
         this.journal = journal;
         this.effects = effects;
-        this.clock = clock;
+        this.clock = new SteadyClock(clock);
         this.entropy = entropy;
         image = engine.image();
     }
@@ -158,19 +162,24 @@ final class AgentLoop implements AutoCloseable {
             }
         }
         boolean due =
-                engine.nextDeadline().filter(at -> !at.isAfter(clock.instant())).isPresent();
+                engine.nextDeadline().filter(at -> !at.isAfter(engineTime())).isPresent();
         // A deadline must not kill a task that has already exited.
         if (due || events.remaining(now) == 0) {
             group.addAll(events.release());
         }
-        if (due) {
+        if (due || (group.isEmpty() && !clock.read().steps().equals(clockSteps))) {
             group.add(new AgentInput.Deadline());
         }
     }
 
+    /** Returns the time on the scale of the engine's deadlines, which lacks a step until the next input. */
+    private Instant engineTime() {
+        return clock.instant().plus(clockSteps);
+    }
+
     private Duration pause() {
         var until = engine.nextDeadline()
-                .map(at -> Duration.between(clock.instant(), at))
+                .map(at -> Duration.between(engineTime(), at))
                 .orElse(IDLE);
         return until.isNegative() ? Duration.ZERO : until.compareTo(IDLE) > 0 ? IDLE : until;
     }
@@ -179,8 +188,7 @@ final class AgentLoop implements AutoCloseable {
         var records = new ArrayList<JournalRecord>();
         var orders = new OutputBatch();
         for (var input : group) {
-            Instant now = clock.instant();
-            for (var output : engine.handle(input, now, entropy.getAsLong())) {
+            for (var output : decide(input)) {
                 if (output instanceof AgentOutput.Journal journalled) {
                     records.add(journalled.record());
                 } else {
@@ -203,5 +211,19 @@ final class AgentLoop implements AutoCloseable {
         if (journal.full()) {
             journal.snapshot(image);
         }
+    }
+
+    private List<AgentOutput> decide(AgentInput input) {
+        var reading = clock.read();
+        var step = reading.steps().minus(clockSteps);
+        clockSteps = reading.steps();
+        if (step.isZero() || input instanceof AgentInput.Started) {
+            return engine.handle(input, reading.wall(), entropy.getAsLong());
+        }
+        LOG.warn("{} Pending delays keep their remaining time.", SteadyClock.describe(step));
+        var outputs =
+                new ArrayList<>(engine.handle(new AgentInput.ClockStepped(step), reading.wall(), entropy.getAsLong()));
+        outputs.addAll(engine.handle(input, reading.wall(), entropy.getAsLong()));
+        return outputs;
     }
 }

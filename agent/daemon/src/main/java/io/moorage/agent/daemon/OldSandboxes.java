@@ -237,6 +237,10 @@ final class OldSandboxes implements AutoCloseable {
                 look.waiting++;
                 return false;
             }
+            if (Files.getLastModifiedTime(mark).toInstant().isAfter(clock.instant())) {
+                // The clock was set back, so the age counts from now.
+                Files.setLastModifiedTime(mark, FileTime.from(clock.instant()));
+            }
             if (Files.getLastModifiedTime(mark).toInstant().isAfter(look.oldest)) {
                 look.waiting++;
                 return false;

@@ -91,9 +91,16 @@ public final class AgentEngine {
             case AgentInput.ResourcesChanged changed -> resourcesChanged(turn, changed.total());
             case AgentInput.Unregister() -> leaving.unregister(turn, session);
             case AgentInput.Deadline() -> deadline(turn);
+            case AgentInput.ClockStepped stepped -> clockStepped(turn, stepped.step());
         }
         image = turn.image();
         return turn.outputs();
+    }
+
+    private void clockStepped(Turn turn, Duration step) {
+        timers.shift(step);
+        ended.shift(step);
+        executors.shift(turn, step);
     }
 
     private void advertise(Turn turn, UnaryOperator<AgentInfo> change) {

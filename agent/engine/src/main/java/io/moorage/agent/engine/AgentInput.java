@@ -9,6 +9,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.ToAgent;
+import java.time.Duration;
 import java.util.List;
 
 /** What reaches an agent's engine, one at a time. */
@@ -74,6 +75,9 @@ public sealed interface AgentInput {
 
     /** The instant of {@link AgentEngine#nextDeadline} has come. */
     record Deadline() implements AgentInput {}
+
+    /** The system clock was stepped; negative if it was set back. It precedes every input with a later reading. */
+    record ClockStepped(Duration step) implements AgentInput {}
 
     /** A call of the executor in the container. */
     record FromExecutor(ContainerId containerId, ExecutorCall call) implements AgentInput {}

@@ -33,4 +33,8 @@ final class EndedTasks {
         var at = endedAt.get(key);
         return at != null && at.plus(KEPT).isAfter(now);
     }
+
+    void shift(Duration step) {
+        endedAt.replaceAll((key, at) -> at.plus(step));
+    }
 }

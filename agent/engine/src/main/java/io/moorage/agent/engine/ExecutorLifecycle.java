@@ -7,6 +7,7 @@ import io.moorage.api.containerizer.ContainerEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -52,6 +53,7 @@ final class ExecutorLifecycle {
 
     /** Adopts the containers of the agent's previous run, and completes what its exit interrupted. */
     void resume(Turn turn) {
+        restartFutureTimes(turn);
         var running = turn.image().runningContainers();
         for (var container : running) {
             var id = container.containerId();
@@ -94,6 +96,41 @@ final class ExecutorLifecycle {
             progressReported.put(id, turn.now());
         }
         return due;
+    }
+
+    /** Corrects the journalled times after a step of the clock, so that they still hold after a restart. */
+    void shift(Turn turn, Duration step) {
+        liveTasks(turn).forEach(held -> held.since().ifPresent(since -> journalStart(turn, held, since.plus(step))));
+        for (var container : turn.image().runningContainers()) {
+            find(turn, container.containerId())
+                    .ifPresent(executor ->
+                            executor.killDeadline().ifPresent(at -> turn.journal(executor.stopping(at.plus(step)))));
+        }
+    }
+
+    /** Counts from now for tasks that started in the future, because the clock was set back while the agent was down. */
+    private void restartFutureTimes(Turn turn) {
+        for (var held : liveTasks(turn)) {
+            if (held.since().filter(turn.now()::isBefore).isPresent()) {
+                journalStart(turn, held, turn.now());
+                if (held.killDeadline().isPresent()) {
+                    turn.journal(new JournalRecord.KillAsked(
+                            held.frameworkId(),
+                            held.taskId(),
+                            turn.now().plus(ExecutorTimeouts.atMost(held.gracePeriod(config), ExecutorTimeouts.MAX))));
+                }
+            }
+        }
+    }
+
+    private static List<HeldTask> liveTasks(Turn turn) {
+        return turn.image().heldTasks().filter(HeldTask::live).toList();
+    }
+
+    private static void journalStart(Turn turn, HeldTask held, Instant at) {
+        held.pid()
+                .ifPresent(pid -> turn.journal(new JournalRecord.ContainerStarted(
+                        held.frameworkId(), held.taskId(), pid, held.ip(), Optional.of(at))));
     }
 
     /** Asks an executor to exit within {@code gracePeriod}, or its default. Asking again can only shorten the time. */

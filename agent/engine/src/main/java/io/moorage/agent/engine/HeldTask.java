@@ -167,7 +167,8 @@ public record HeldTask(
         return change(draft -> {
             draft.pid = Optional.of(newPid);
             draft.ip = newIp;
-            draft.since = since.or(() -> at);
+            // A second record for the same process corrects the time after a step of the clock.
+            draft.since = pid.equals(draft.pid) ? at.or(() -> since) : since.or(() -> at);
         });
     }
 

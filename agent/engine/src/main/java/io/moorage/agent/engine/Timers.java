@@ -2,9 +2,11 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.TaskKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -55,6 +57,11 @@ final class Timers {
         if (entry != null) {
             due.remove(entry);
         }
+    }
+
+    /** Keeps the remaining time of every timer when the clock is stepped. */
+    void shift(Duration step) {
+        List.copyOf(due).forEach(entry -> set(entry.timer(), entry.at().plus(step)));
     }
 
     Optional<Instant> next() {

@@ -2,8 +2,10 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,8 +23,32 @@ import java.util.TreeMap;
 @Experimental(since = "0.1")
 public record Start(
         Incarnation incarnation, SortedMap<String, Blob> state, Instant now, long entropy, Map<String, String> config) {
+    private static final String CLOCK_STEP = "clock_step_millis";
+
     public Start {
         state = Collections.unmodifiableSortedMap(new TreeMap<>(state));
         config = Map.copyOf(config);
+    }
+
+    /**
+     * Returns how far the master's clock was stepped while the previous scheduler ran: negative if it was set back, and usually
+     * zero. A scheduler never sees a step, because the master creates a new one instead. Add the step to stored times that
+     * delays count from.
+     *
+     * @since 0.3
+     */
+    public Duration clockStep() {
+        return Duration.ofMillis(Long.parseLong(config.getOrDefault(CLOCK_STEP, "0")));
+    }
+
+    /**
+     * Returns a copy with the given {@link #clockStep}, for hosts and tests.
+     *
+     * @since 0.3
+     */
+    public Start withClockStep(Duration step) {
+        var changed = new HashMap<>(config);
+        changed.compute(CLOCK_STEP, (key, old) -> step.isZero() ? null : Long.toString(step.toMillis()));
+        return new Start(incarnation, state, now, entropy, changed);
     }
 }

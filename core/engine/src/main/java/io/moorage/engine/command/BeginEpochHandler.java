@@ -24,6 +24,7 @@ final class BeginEpochHandler implements Handler<BeginEpoch> {
         }
         draft.change(new EpochStarted(command.epoch(), awaited));
         restartFailoverTimeouts(view, draft, now);
+        ClockSteps.restartFutureDrains(view, draft, now);
         return draft.build();
     }
 

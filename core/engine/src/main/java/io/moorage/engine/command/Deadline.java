@@ -3,9 +3,13 @@ package io.moorage.engine.command;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationId;
+import java.time.Duration;
 
 /** Something that happens when its time has come, unless the state says that it does not matter any more. */
 public sealed interface Deadline {
+    /** The clock was stepped, so the times in the state that delays count from are off by this much. */
+    record ClockStep(Duration step) implements Deadline {}
+
     /** The agent has not returned. */
     record AgentReturn(AgentId agentId) implements Deadline {}
 

@@ -15,19 +15,22 @@ import io.moorage.engine.change.OfferEnd.Cause;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.LiveAgent;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Does what is due, if the state still says so: deadlines are never cancelled, only found to be void. */
+/**
+ * Handles deadlines that are due, unless the state has made them void. It does not compare the times in the state with the
+ * clock, because the clock may have been stepped since they were recorded.
+ */
 final class PassTimeHandler {
     /** One deadline at a time: the engine applies each outcome before the next is decided. */
     Result.Outcome handle(View view, Deadline deadline, Instant now) {
         var draft = new Result.Draft();
         switch (deadline) {
+            case Deadline.ClockStep clock -> ClockSteps.correct(view, draft, clock.step(), now);
             case Deadline.AgentReturn agent -> agentReturn(view, draft, agent.agentId(), now);
             case Deadline.UnreachableAge agent -> unreachableAge(view, draft, agent.agentId(), now);
             case Deadline.FrameworkReturn framework -> frameworkReturn(view, draft, framework.frameworkId(), now);
@@ -55,12 +58,11 @@ final class PassTimeHandler {
     }
 
     private static void agentReturn(View view, Result.Draft draft, AgentId id, Instant now) {
-        var awaitedUntil = view.live().awaited().get(id);
+
         var agent = view.agent(id);
-        boolean neverCame = awaitedUntil != null && !awaitedUntil.isAfter(now);
-        boolean stayedAway = agent.flatMap(LiveAgent::disconnectedAt)
-                .filter(at -> !at.plus(view.config().agentAwayMax()).isAfter(now))
-                .isPresent();
+        boolean neverCame = view.live().awaited().containsKey(id);
+        boolean stayedAway = agent.flatMap(LiveAgent::disconnectedAt).isPresent();
+
         if (!neverCame && !stayedAway) {
             return;
         }
@@ -75,8 +77,7 @@ final class PassTimeHandler {
                     "Agent '%s' has not responded for %d s."
                             .formatted(
                                     known.info().hostname(),
-                                    Duration.between(known.disconnectedAt().orElse(now), now)
-                                            .toSeconds()),
+                                    view.config().agentAwayMax().toSeconds()),
                     now);
             draft.change(new AgentRemoved(id));
         });
@@ -87,11 +88,10 @@ final class PassTimeHandler {
 
     /** What was reserved or created on it is not given up unless an operator says so. */
     private static void unreachableAge(View view, Result.Draft draft, AgentId id, Instant now) {
-        var age = view.config().unreachableAgentAge();
+
         view.decided()
                 .agent(id)
                 .filter(agent -> agent.standing() == Standing.UNREACHABLE
-                        && !agent.since().plus(age).isAfter(now)
                         && agent.converted().isEmpty())
                 .ifPresent(agent -> {
                     MarkAgentGoneHandler.markGone(view, draft, id, now);
@@ -103,7 +103,6 @@ final class PassTimeHandler {
     private static void frameworkReturn(View view, Result.Draft draft, FrameworkId id, Instant now) {
         boolean over = view.framework(id)
                 .flatMap(framework -> framework.failoverDeadline())
-                .filter(deadline -> !deadline.isAfter(now))
                 .isPresent();
         if (over) {
             TearDownFrameworkHandler.tearDown(view, draft, id, now);

@@ -62,6 +62,12 @@ public final class OutsidePlans {
         return askedAt.flatMap(at -> outside.map(one -> at.plus(one.timeout())));
     }
 
+    /** Keeps the timeout and the rest when the clock is stepped. */
+    public void shift(Duration step) {
+        askedAt = askedAt.map(at -> at.plus(step));
+        restsUntil = restsUntil.equals(Instant.MIN) ? restsUntil : restsUntil.plus(step);
+    }
+
     public boolean isLate(Instant now) {
         return deadline().filter(at -> !now.isBefore(at)).isPresent();
     }

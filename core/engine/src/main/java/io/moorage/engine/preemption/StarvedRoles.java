@@ -42,7 +42,7 @@ public final class StarvedRoles {
 
     /** How it goes with one role. */
     static final class Starvation {
-        private final Instant since;
+        private Instant since;
         private Instant waitingSince;
         private int preempted;
         private StarvedNote note;
@@ -86,6 +86,18 @@ public final class StarvedRoles {
         if (nextLook == null && wanted()) {
             nextLook = now.plus(interval());
         }
+    }
+
+    /** Keeps every waiting time when the clock is stepped. */
+    public void shift(Duration step) {
+        nextLook = nextLook == null ? null : nextLook.plus(step);
+        nominations.replaceAll(
+                (agent, old) -> new Nomination(old.role(), old.until().plus(step)));
+        starvations.forEach((role, starvation) -> {
+            starvation.since = starvation.since.plus(step);
+            starvation.waitingSince = starvation.waitingSince.plus(step);
+            starvation.note(role, starvation.note.at().plus(step), starvation.note.sentence());
+        });
     }
 
     private boolean wanted() {

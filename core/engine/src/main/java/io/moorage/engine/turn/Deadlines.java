@@ -93,6 +93,9 @@ final class Deadlines {
     private final UnreachableAgents unreachable;
     private final OperationReminders operations;
     private final Set<Deadline> postponed = new LinkedHashSet<>();
+    /** The newest entry of each deadline that gives something up. Older entries of the same deadline are void. */
+    private final Map<Deadline, Long> newest = new HashMap<>();
+
     private long order;
 
     private record Entry(Instant at, long order, Deadline deadline) implements Comparable<Entry> {
@@ -140,7 +143,10 @@ final class Deadlines {
             case NumbersGiven c -> {}
             case AgentAdmitted c -> {}
             case AgentReadmitted back -> unreachable.remove(back.agentId());
-            case AgentMarkedUnreachable marked -> unreachable.add(marked.agentId(), marked.at());
+            case AgentMarkedUnreachable marked -> {
+                unreachable.add(marked.agentId(), marked.at());
+                postponed.remove(new Deadline.UnreachableAge(marked.agentId()));
+            }
             case AgentDeactivated c -> {}
             case AgentDrainStarted c ->
                 c.moveUntil().ifPresent(at -> add(at, new Deadline.InverseOfferAgain(c.agentId())));
@@ -176,8 +182,7 @@ final class Deadlines {
             case DurableChange.RestoreDifferenceFound c -> {}
             case DurableChange.RestoreEditsAllowed c -> {}
             case DurableChange.RestoreConfirmed confirmed -> {
-                postponed.forEach(deadline -> add(confirmed.at(), deadline));
-                postponed.clear();
+                List.copyOf(postponed).forEach(deadline -> add(confirmed.at(), deadline));
             }
             case TokenIssued c -> {}
             case TokenRevoked c -> {}
@@ -237,6 +242,10 @@ final class Deadlines {
     }
 
     private void add(Instant at, Deadline deadline) {
+        if (givesUp(deadline)) {
+            newest.put(deadline, order);
+            postponed.remove(deadline);
+        }
         entries.add(new Entry(at, order++, deadline));
     }
 
@@ -246,7 +255,30 @@ final class Deadlines {
                 || entry.deadline() instanceof Deadline.FrameworkReturn;
         var moved = entries.stream().filter(returns).sorted().toList();
         entries.removeIf(returns);
-        moved.forEach(entry -> add(entry.at().plus(extension), entry.deadline()));
+        moved.forEach(entry -> entries.add(new Entry(entry.at().plus(extension), entry.order(), entry.deadline())));
+    }
+
+    private static boolean givesUp(Deadline deadline) {
+        return deadline instanceof Deadline.AgentReturn
+                || deadline instanceof Deadline.UnreachableAge
+                || deadline instanceof Deadline.FrameworkReturn;
+    }
+
+    /** Keeps the remaining time of every deadline when the clock is stepped. */
+    void shift(Duration step) {
+        var before = List.copyOf(entries);
+        entries.clear();
+        before.forEach(entry -> entries.add(new Entry(entry.at().plus(step), entry.order(), entry.deadline())));
+        newestFilterEnd.clear();
+        unreachable.move(at -> at.plus(step));
+        operations.move(at -> at.plus(step));
+    }
+
+    /** Counts from now for stored events that are in the future. */
+    void begin(Instant now) {
+        unreachable.move(at -> at.isAfter(now) ? now : at);
+        var latest = now.plus(OperationReminders.WAIT_MIN);
+        operations.move(at -> at.isAfter(latest) ? latest : at);
     }
 
     Optional<Instant> next() {
@@ -262,7 +294,9 @@ final class Deadlines {
         List<Deadline> due = unreachable.due(now);
         due.addAll(operations.due(now));
         for (var entry = entries.peek(); entry != null && !entry.at().isAfter(now); entry = entries.peek()) {
-            due.add(entry.deadline());
+            if (!givesUp(entry.deadline()) || newest.remove(entry.deadline(), entry.order())) {
+                due.add(entry.deadline());
+            }
             entries.poll();
         }
         return due;
@@ -271,11 +305,7 @@ final class Deadlines {
     /** Like {@link #due}, but deadlines that give up an agent or a framework wait until the restore is confirmed. */
     List<Deadline> dueDuringHold(Instant now) {
         var due = due(now);
-        due.stream()
-                .filter(deadline -> deadline instanceof Deadline.AgentReturn
-                        || deadline instanceof Deadline.UnreachableAge
-                        || deadline instanceof Deadline.FrameworkReturn)
-                .forEach(postponed::add);
+        due.stream().filter(Deadlines::givesUp).forEach(postponed::add);
         due.removeAll(postponed);
         return due;
     }

@@ -12,6 +12,7 @@ import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.OfferEnd;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.Deadline;
 import io.moorage.engine.command.ExplainHandler;
 import io.moorage.engine.command.GatedParts;
 import io.moorage.engine.command.Handlers;
@@ -84,6 +85,9 @@ final class Engine {
     Turn handle(Command command, Instant now) {
         if (command instanceof Command.Explain || command instanceof Command.PlanMade) {
             allocation.settle(state);
+        }
+        if (command instanceof Command.BeginEpoch) {
+            deadlines.begin(now);
         }
         var changes = new ArrayList<Change>();
         var effects = new ArrayList<Effect>();
@@ -164,6 +168,13 @@ final class Engine {
 
     void paused(Duration pause) {
         deadlines.extendReturns(pause);
+    }
+
+    Turn clockStepped(Duration step, Instant now) {
+        deadlines.shift(step);
+        starved.shift(step);
+        outside.shift(step);
+        return handle(new Command.PassTime(List.of(new Deadline.ClockStep(step))), now);
     }
 
     Optional<Turn> passTime(Instant now) {

@@ -115,6 +115,13 @@ public final class Leadership {
         park(engine.handle(new Command.BeginEpoch(epoch), now));
     }
 
+    /** Keeps the remaining time of every delay. Call it before passing any time that was read after the step. */
+    public void clockStepped(Duration step, Instant now) {
+        if (ended.isEmpty()) {
+            park(engine.clockStepped(step, now));
+        }
+    }
+
     /** Whether calls are to be refused for now; liveness goes on. */
     public boolean full() {
         return parkedBytes >= PARKED_BYTES_MAX;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * When frameworks are told again of operations whose status they have not acknowledged: after 10 s, and each time after twice as long, up
@@ -65,6 +66,12 @@ final class OperationReminders {
                 .filter(again -> again.frameworkId().equals(frameworkId))
                 .toList()
                 .forEach(again -> acknowledged(frameworkId, again.operationId()));
+    }
+
+    void move(UnaryOperator<Instant> change) {
+        reminders.replaceAll((again, old) -> new Reminder(change.apply(old.at()), old.order(), old.pause()));
+        byTime.clear();
+        reminders.forEach((again, reminder) -> byTime.put(reminder, again));
     }
 
     Optional<Instant> next() {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The agents that are unreachable, the longest first, until they are too old; one that comes and goes is here once. */
 final class UnreachableAgents {
@@ -34,6 +35,10 @@ final class UnreachableAgents {
 
     void remove(AgentId agentId) {
         since.remove(agentId);
+    }
+
+    void move(UnaryOperator<Instant> change) {
+        since.replaceAll((agentId, at) -> change.apply(at));
     }
 
     Optional<Instant> next() {

@@ -1,6 +1,7 @@
 package io.moorage.master.loop;
 
 import io.moorage.api.Epoch;
+import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.command.CapabilityGate;
@@ -17,7 +18,6 @@ import io.moorage.engine.turn.Leadership;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.Copy;
 import io.moorage.grid.LeaderPosition;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class MasterLoop implements AutoCloseable {
     private final EngineConfig config;
     private final CapabilityGate capabilities;
     private final Function<Epoch, Allocators> allocators;
-    private final Clock clock;
+    private final SteadyClock clock;
     private final LoopOutlet outlet;
     private final Mailbox mailbox = new Mailbox();
     private final LoopStatistics statistics = new LoopStatistics();
@@ -72,6 +72,7 @@ public final class MasterLoop implements AutoCloseable {
     private long offersMadeNanos = System.nanoTime() - OFFERS_EVERY_MAX.toNanos();
 
     private Optional<Instant> newTermDeadline = Optional.empty();
+    private Duration clockSteps = Duration.ZERO;
     private boolean closing;
 
     public MasterLoop(
@@ -81,7 +82,7 @@ public final class MasterLoop implements AutoCloseable {
             EngineConfig config,
             CapabilityGate capabilities,
             Function<Epoch, Allocators> allocators,
-            Clock clock,
+            SteadyClock clock,
             LoopOutlet outlet) {
         this.registry = registry;
         this.image = image;
@@ -192,7 +193,7 @@ public final class MasterLoop implements AutoCloseable {
                 var full = leadership != null && leadership.full();
                 var letter = mailbox.take(Duration.ZERO, full);
                 if (letter.isEmpty()) {
-                    letter = mailbox.take(waitFrom(clock.instant()), full);
+                    letter = mailbox.take(waitFrom(now()), full);
                 }
                 if (letter.isPresent()) {
                     statistics.lag().record(System.nanoTime() - letter.get().nanoTime());
@@ -208,6 +209,20 @@ public final class MasterLoop implements AutoCloseable {
             end("The master was shut down.");
             mailbox.close();
         }
+    }
+
+    /** Returns the system time, after moving the engine's deadlines if the clock was stepped. */
+    private Instant now() {
+        var reading = clock.read();
+        var step = reading.steps().minus(clockSteps);
+        if (!step.isZero()) {
+            clockSteps = reading.steps();
+            LOG.warn("{} Pending delays keep their remaining time.", SteadyClock.describe(step));
+            if (leadership != null) {
+                leadership.clockStepped(step, reading.wall());
+            }
+        }
+        return reading.wall();
     }
 
     private Duration waitFrom(Instant now) {
@@ -257,7 +272,7 @@ public final class MasterLoop implements AutoCloseable {
             return;
         }
         try {
-            leading.submit(submit.command(), clock.instant());
+            leading.submit(submit.command(), now());
         } catch (RuntimeException e) {
             throw new IllegalStateException(
                     "The engine failed while handling %s."
@@ -294,7 +309,8 @@ public final class MasterLoop implements AutoCloseable {
         previous.ifPresent(state -> LOG.info(
                 "Serving the last known state of {} agents until they re-register.",
                 state.agents().size()));
-        var inherited = new InheritedState(previous, clock.instant());
+        var now = now();
+        var inherited = new InheritedState(previous, now);
         position = LeaderPosition.start(epoch.term());
         var beginning = new Leadership(
                 epoch,
@@ -308,7 +324,7 @@ public final class MasterLoop implements AutoCloseable {
                 capabilities);
         leadership = beginning;
         outlet.began(epoch);
-        beginning.begin(clock.instant());
+        beginning.begin(now);
     }
 
     private void append(long number, Epoch epoch, byte[] command) {
@@ -337,7 +353,7 @@ public final class MasterLoop implements AutoCloseable {
     }
 
     private void passTime() {
-        var now = clock.instant();
+        var now = now();
         var leading = leadership;
         var pause = Duration.ofNanos(System.nanoTime() - passedNanos).minus(WAIT_MAX);
         passedNanos = System.nanoTime();
@@ -354,7 +370,7 @@ public final class MasterLoop implements AutoCloseable {
                 statistics.offerCycles().record(offersMadeNanos - begun);
             }
             checkEnded(leading);
-        } else if (newTermDeadline.filter(now::isAfter).isPresent() && stillLeadsInEndedTerm()) {
+        } else if (newTermDeadline.filter(clock.instant()::isAfter).isPresent() && stillLeadsInEndedTerm()) {
             newTermDeadline = Optional.empty();
             fail(
                     "The registry lost a command without a change of term. Restart the master.",

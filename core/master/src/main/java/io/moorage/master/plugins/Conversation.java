@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,9 +28,13 @@ final class Conversation {
     /** Batches that the loop has not dealt with; who talks more than the others waits, and not they. */
     private static final int BATCHES_AHEAD_MAX = 4;
 
+    /** Makes the plugin's thread call {@code StateLimitListener.trimHistory}. No scheduler receives it. */
+    static final SchedulerEvent TRIM_HISTORY = new SchedulerEvent.TimerFired("moorage.trim-history");
+
     private final HostedPlugin plugin;
     private final PluginHost host;
     private final OpenRequests requests;
+    private final IncarnationClock clock;
     private final PluginTimers timers;
     private final RefusalPacing pacing = new RefusalPacing();
     private final HeldOffers held;
@@ -42,7 +47,8 @@ final class Conversation {
         this.io = new PluginIo(plugin, host);
         this.requests = new OpenRequests(host.watcher());
         this.held = new HeldOffers(PluginHostConfig.offersUnanswered(host.callbackTimeout()));
-        this.timers = new PluginTimers(host.timers(), host.clock(), IncarnationStage.NOBODY);
+        this.clock = new IncarnationClock(host.clock());
+        this.timers = new PluginTimers(host.timers(), clock, IncarnationStage.NOBODY);
     }
 
     /** Another incarnation speaks from here on. */
@@ -65,6 +71,10 @@ final class Conversation {
         io.reset();
     }
 
+    IncarnationClock clock() {
+        return clock;
+    }
+
     PluginIo io() {
         return io;
     }
@@ -81,8 +91,10 @@ final class Conversation {
     }
 
     /** Responds with 507 and returns true if the request may add to a full state. */
-    boolean rejectIfFull(SchedulerEvent.Requested requested) {
-        var rejection = host.stateLimit().rejection(requested.request(), host.stateBytes());
+    boolean rejectIfFull(SchedulerEvent.Requested requested, Predicate<Request> accepted) {
+        var rejection = host.stateLimit()
+                .rejection(requested.request(), host.stateBytes())
+                .filter(message -> !accepted.test(requested.request()));
         rejection.ifPresent(message -> requests.fail(requested.requestId(), 507, message));
         return rejection.isPresent();
     }

@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.state.LiveFramework;
@@ -283,7 +284,7 @@ final class HostedPlugin {
     /** The leadership is over: the scheduler is thrown away. */
     synchronized void end() {
         if (stage.runs()) {
-            stops.add(host.clock().instant(), "This master lost its leadership.");
+            stops.add(host.clock().read().wall(), "This master lost its leadership.");
             stops.markExpected();
         }
         stage.over();
@@ -308,7 +309,7 @@ final class HostedPlugin {
                 ended = true;
                 conversation.io().reset();
                 reason = error.message();
-                stops.add(host.clock().instant(), reason);
+                stops.add(host.clock().read().wall(), reason);
             }
         }
         enqueue(incarnation, event);
@@ -359,6 +360,7 @@ final class HostedPlugin {
         conversation.giveBack(runner().takeOffersBlockedFor(PluginHostConfig.offersKept(host.callbackTimeout())));
         refuseHeld();
         synchronized (this) {
+            restartIfClockStepped();
             var timeout = host.callbackTimeout();
             var sentence = "A callback has not returned within %s.".formatted(timeout);
             var next = runners.next();
@@ -379,6 +381,22 @@ final class HostedPlugin {
             }
         }
         host.changed();
+    }
+
+    /** A scheduler's memory is full of times from before the step, so it is created again from its stored state. */
+    private void restartIfClockStepped() {
+        var step = conversation.clock().pendingStep();
+        if (stage.runs() && !ended && !step.isZero() && !runners.underWay()) {
+            stop(SteadyClock.describe(step));
+            stops.markExpected();
+        }
+    }
+
+    /** Asks the scheduler to delete old history, unless it is busy. */
+    synchronized void trimHistory() {
+        if (connected() && runners.present().waiting() == 0) {
+            enqueue(stage.latest(), Conversation.TRIM_HISTORY);
+        }
     }
 
     private void refuseHeld() {
@@ -426,7 +444,7 @@ final class HostedPlugin {
         }
         LOG.warn("Stopped plugin '{}': {}", id.value(), why);
         reason = why;
-        stops.add(host.clock().instant(), why);
+        stops.add(host.clock().read().wall(), why);
         runners.present().forgetEvents();
         conversation.breakOff("Plugin '%s' was stopped: %s".formatted(id.value(), why));
         if (stage.stop()) {

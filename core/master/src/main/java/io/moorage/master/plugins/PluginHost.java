@@ -10,6 +10,7 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.state.Decided;
@@ -50,7 +51,7 @@ public final class PluginHost implements AutoCloseable {
 
     private final PluginHostConfig config;
     private final MasterLoop loop;
-    private final Clock clock;
+    private final SteadyClock clock;
     private final RequestWatcher watcher;
     private final Runnable onChange;
     private final SecureRandom random = new SecureRandom();
@@ -77,7 +78,7 @@ public final class PluginHost implements AutoCloseable {
             PluginHostConfig config, MasterLoop loop, Clock clock, RequestWatcher watcher, Runnable onChange) {
         this.config = config;
         this.loop = loop;
-        this.clock = clock;
+        this.clock = new SteadyClock(clock);
         this.watcher = watcher;
         this.onChange = onChange;
         outbound = new OutboundHttp(config.destinations());
@@ -93,6 +94,13 @@ public final class PluginHost implements AutoCloseable {
         timers.setRemoveOnCancelPolicy(true);
         timers.scheduleWithFixedDelay(
                 () -> byId.values().forEach(HostedPlugin::watch), WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
+        timers.scheduleWithFixedDelay(this::trimHistories, 1, 1, TimeUnit.SECONDS);
+    }
+
+    private void trimHistories() {
+        if (stateLimit.underPressure(stateBytes())) {
+            byId.values().forEach(HostedPlugin::trimHistory);
+        }
     }
 
     /** Hosts a factory of this very process. */
@@ -460,7 +468,8 @@ public final class PluginHost implements AutoCloseable {
         return loop;
     }
 
-    Clock clock() {
+    /** Returns the clock for delays. Its readings have the system time. */
+    SteadyClock clock() {
         return clock;
     }
 

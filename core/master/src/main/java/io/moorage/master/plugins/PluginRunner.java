@@ -6,13 +6,16 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.hosting.PluginFailure;
 import io.moorage.hosting.PluginRefusedException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,12 +132,10 @@ final class PluginRunner {
             return;
         }
         try {
+            var step = owner.conversation().clock().restart(incarnation);
             var start = new Start(
-                    incarnation,
-                    new TreeMap<>(begin.entries()),
-                    host.clock().instant(),
-                    host.entropy(),
-                    host.settings(source));
+                            incarnation, new TreeMap<>(begin.entries()), now(), host.entropy(), host.settings(source))
+                    .withClockStep(step);
             scheduler = Objects.requireNonNull(guard.call(() -> factory.create(start)), "create() returned null");
         } catch (Throwable e) {
             scheduler = null;
@@ -172,23 +173,47 @@ final class PluginRunner {
         }
         switch (deliver) {
             case PluginWork.DeliverIo io ->
-                invoke(
-                        io,
-                        io.event(),
-                        () -> new IoDelivery(host.clock().instant(), host.entropy(), io.event()).deliverTo(target));
+                invoke(io, io.event(), () -> new IoDelivery(now(), host.entropy(), io.event()).deliverTo(target));
             case PluginWork.Deliver other -> deliverEvent(other, target);
         }
     }
 
     private void deliverEvent(PluginWork.Deliver deliver, Scheduler target) {
         SchedulerEvent event = deliver.event();
-        if (event instanceof SchedulerEvent.Requested requested
-                && owner.conversation().rejectIfFull(requested)) {
+        if (event.equals(Conversation.TRIM_HISTORY)) {
+            trimHistory(deliver, target);
             return;
         }
+        if (event instanceof SchedulerEvent.Requested requested
+                && !requested.request().method().equals("GET")) {
+            trimHistory(deliver, target);
+            if (owner.conversation().rejectIfFull(requested, request -> acceptsWhenFull(target, request))) {
+                return;
+            }
+        }
         owner.conversation().tells(event);
-        if (!invoke(deliver, event, () -> target.on(new Delivery(host.clock().instant(), host.entropy(), event)))) {
+        if (!invoke(deliver, event, () -> target.on(new Delivery(now(), host.entropy(), event)))) {
             owner.conversation().unanswered(deliver.incarnation(), event);
+        }
+    }
+
+    private void trimHistory(PluginWork.Event cause, Scheduler target) {
+        if (target instanceof StateLimitListener listener && host.stateLimit().underPressure(host.stateBytes())) {
+            boolean urgent = host.stateLimit().nearlyFull(host.stateBytes());
+            invoke(cause, Conversation.TRIM_HISTORY, () -> listener.trimHistory(now(), host.entropy(), urgent));
+        }
+    }
+
+    private boolean acceptsWhenFull(Scheduler target, Request request) {
+        try {
+            return target instanceof StateLimitListener listener
+                    && guard.call(() -> listener.acceptsWhenFull(request, now()));
+        } catch (Throwable e) {
+            LOG.warn(
+                    "Plugin '{}' failed to check a request against the state limit.",
+                    source.id().value(),
+                    PluginFailure.of(e));
+            return false;
         }
     }
 
@@ -220,6 +245,10 @@ final class PluginRunner {
         }
         gathered.add(paced);
         return true;
+    }
+
+    private Instant now() {
+        return owner.conversation().clock().instant();
     }
 
     private Optional<String> problem(Batch batch) {
@@ -260,7 +289,7 @@ final class PluginRunner {
             var start = new Start(
                     IncarnationStage.NOBODY,
                     new TreeMap<>(),
-                    host.clock().instant(),
+                    host.clock().read().wall(),
                     host.entropy(),
                     host.settings(source));
             var warming = Thread.ofPlatform()

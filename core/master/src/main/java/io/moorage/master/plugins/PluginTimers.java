@@ -1,9 +1,9 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.scheduler.Incarnation;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 /** The timers of one incarnation, by name; a new one forgets those of the last. */
 final class PluginTimers {
     private final ScheduledExecutorService executor;
-    private final Clock clock;
+    private final InstantSource clock;
     private final Map<String, ScheduledFuture<?>> byName = new HashMap<>();
     private Incarnation owner;
 
-    PluginTimers(ScheduledExecutorService executor, Clock clock, Incarnation owner) {
+    PluginTimers(ScheduledExecutorService executor, InstantSource clock, Incarnation owner) {
         this.executor = executor;
         this.clock = clock;
         this.owner = owner;
@@ -40,7 +40,7 @@ final class PluginTimers {
     }
 
     private long millisUntil(Instant at) {
-        // A far day is looked at again in an hour: the clock may be set meanwhile, and durations overflow.
+        // A far day is looked at again in an hour: durations overflow.
         var hour = clock.instant().plus(Duration.ofHours(1));
         return at.isAfter(hour)
                 ? Duration.ofHours(1).toMillis()

@@ -32,6 +32,15 @@ record StateLimit(long maxBytes) {
         return new StateLimit(Long.getLong(PROPERTY, Math.max(MIB, byHeap)));
     }
 
+    /** Returns whether plugins should delete old history. That begins below the level of the alert. */
+    boolean underPressure(long usedBytes) {
+        return usedBytes >= 0.75 * maxBytes;
+    }
+
+    boolean nearlyFull(long usedBytes) {
+        return usedBytes >= 0.95 * maxBytes;
+    }
+
     /** Returns the error for a request that may add to a full state. */
     Optional<String> rejection(Request request, long usedBytes) {
         // Marathon kills tasks with POST /v2/tasks/delete.
@@ -64,7 +73,7 @@ record StateLimit(long maxBytes) {
     private String message(long usedBytes) {
         return String.format(
                 Locale.ROOT,
-                "Cannot store the change: the master's state is full (%.1f MiB, limit %.1f MiB). Delete apps or jobs, "
+                "Cannot store the change: the master's state is full (%.1f MiB, limit %.1f MiB). Delete apps or jobs (history is trimmed automatically), "
                         + "or restart the masters with a larger heap (MOOR_JAVA_OPTS=-Xmx<size>).",
                 (double) usedBytes / MIB,
                 (double) maxBytes / MIB);

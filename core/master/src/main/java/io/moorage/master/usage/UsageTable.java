@@ -26,7 +26,7 @@ public final class UsageTable {
     /** A measurement, which covers the interval that ends at the given time. */
     public record Sample(TaskUsage usage, Instant at, Duration interval) {
         private boolean fresh(Instant now) {
-            return now.isBefore(at.plus(lifetime(interval)));
+            return Duration.between(at, now).abs().compareTo(lifetime(interval)) < 0;
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
+import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.CapabilityGate;
@@ -22,7 +23,6 @@ import io.moorage.engine.turn.DecidedImage;
 import io.moorage.engine.turn.Released;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +63,7 @@ class LostAppendTest {
                 EngineConfig.DEFAULT,
                 CapabilityGate.among(Set::of),
                 epoch -> new Allocators(new DrfAllocator(), Optional.empty()),
-                time.withZone(ZoneOffset.UTC),
+                new SteadyClock(time, () -> time.millis() * 1_000_000),
                 new Outlet())) {
             loop.registryListener().leading(FIRST);
             loop.insist(FIRST, new Command.SetWeights(new Ticket(1), Map.of(new Role("a"), 2.0)));

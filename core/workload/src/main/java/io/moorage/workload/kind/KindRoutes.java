@@ -54,6 +54,28 @@ public final class KindRoutes {
         }
     }
 
+    /**
+     * Returns whether a request is a dry run, or scales a component to at most its desired count.
+     *
+     * @since 0.3
+     */
+    public static boolean addsNothing(WorkloadKind kind, Turn turn, Request request) {
+        if (kindOf(request).isEmpty()) {
+            return false;
+        }
+        var call = Call.of(request).from(PREFIX_SEGMENTS);
+        if (call.rest().isEmpty()) {
+            return call.parameter("dryRun").equals(Optional.of("true"));
+        }
+        return call.body() instanceof Parsed.Document(ObjectNode body)
+                && body.path("count").isInt()
+                && kind.summary(turn, String.join("/", call.rest()))
+                        .filter(workload -> workload.desires(
+                                body.path("component").asText(""),
+                                body.path("count").intValue()))
+                        .isPresent();
+    }
+
     private Response route() {
         var id = String.join("/", call.rest());
         if (id.isEmpty()) {

@@ -116,6 +116,15 @@ public final class Workload {
         return role;
     }
 
+    /** Returns whether a scalable component, or the only one if the name is empty, has at least this desired count. */
+    boolean desires(String component, int count) {
+        var name = component.isEmpty() && scalable.size() == 1 ? scalable.getFirst() : component;
+        return json.path("components")
+                .valueStream()
+                .anyMatch(each -> each.path("name").asText().equals(name)
+                        && each.path("desired").asInt() >= count);
+    }
+
     List<String> scalable() {
         return scalable;
     }

@@ -2,6 +2,7 @@ package io.moorage.workload.launch;
 
 import io.moorage.api.Experimental;
 import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.state.ClockCorrection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,12 +35,21 @@ public record Backoff(Duration delay, Instant notBefore, int failures) {
     }
 
     public boolean due(Instant now) {
-        return !now.isBefore(notBefore);
+        return !now.isBefore(notBefore) || startsAfter(now);
+    }
+
+    /**
+     * Returns whether the delay began in the future, because the clock was set back. Such a backoff is due and expired.
+     *
+     * @since 0.3
+     */
+    public boolean startsAfter(Instant now) {
+        return Duration.between(now, notBefore).compareTo(delay.plus(ClockCorrection.TOLERANCE)) > 0;
     }
 
     /** Returns whether the backoff has expired, so that the next failure counts as the first. */
     public boolean forgotten(BackoffPolicy policy, Instant now) {
-        return now.isAfter(notBefore.plus(policy.max()));
+        return now.isAfter(notBefore.plus(policy.max())) || startsAfter(now);
     }
 
     public Verdict decide(Instant now) {

@@ -197,7 +197,10 @@ public final class GangSupervisor {
         var missing = members.stream()
                 .filter(member -> !names.contains(member.name()))
                 .toList();
-        var retryAt = tasks.failure(id).map(last -> last.backoff().notBefore()).filter(turn.now()::isBefore);
+        var retryAt = tasks.failure(id)
+                .map(last -> last.backoff())
+                .filter(backoff -> !backoff.due(turn.now()))
+                .map(backoff -> backoff.notBefore());
         retries.set(id, retryAt);
         if (missing.isEmpty() || retryAt.isPresent() || live.stream().anyMatch(MemberTask::stopping)) {
             placer.cancel(turn, id);

@@ -4,11 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
 import io.moorage.workload.state.StateReader;
+import io.moorage.workload.state.StoredTime;
 import java.util.List;
 import java.util.SortedMap;
 
 /** Reads what was put. A job of which any record cannot be read is set aside whole, for what has run of it is not known; others go on. */
 public final class StateLoader {
+    /** The stored times that delays depend on. */
+    public static final List<StoredTime> TIMES = List.of(
+            StoredTime.past(StateKey.COURSE, "/startedAt"),
+            StoredTime.past(StateKey.COURSE, "/endedAt"),
+            StoredTime.past(StateKey.JOB, "/createdAt"),
+            StoredTime.past(StateKey.TASK, "/launchedAt"),
+            StoredTime.past(StateKey.TASK, "/unreachableSince"));
+
     private static final List<String> ORDER = List.of(StateKey.JOB, StateKey.COURSE, StateKey.CHUNK, StateKey.TASK);
 
     private final SortedMap<String, Blob> stored;

@@ -63,6 +63,7 @@ public final class CronState {
     /** When attempts last reported TASK_STARTING. Not stored: after a restart, reconciliation reports it again. */
     private final Map<TaskId, Instant> progress = new HashMap<>();
 
+    private final Deque<JobName> ahead = new ArrayDeque<>();
     private int runCount;
     private Instant restoredAt = Instant.MIN;
     private final Deque<Run> outdatedRuns = new ArrayDeque<>();
@@ -147,6 +148,11 @@ public final class CronState {
 
     InstanceTracker<JobName, Instance> tracker() {
         return instances;
+    }
+
+    /** Shortens some histories to their minimum length, to free stored state. */
+    public void trimHistories() {
+        histories.trim();
     }
 
     Histories histories() {
@@ -390,9 +396,23 @@ public final class CronState {
                 .forEach(this::follow);
     }
 
+    void findAhead(Instant now) {
+        jobs.values().stream()
+                .filter(job -> EarlySlots.ahead(job, now))
+                .map(Job::name)
+                .sorted()
+                .forEach(ahead::add);
+    }
+
+    /** The jobs that were loaded with slots decided in the future, and have yet to be resumed. */
+    Deque<JobName> ahead() {
+        return ahead;
+    }
+
     private void follow(Run run) {
         job(run.job())
                 .filter(job -> run.slot() && run.due().isAfter(job.progress().decidedUntil()))
+                .filter(job -> !job.progress().ranEarly().contains(run.due()))
                 .ifPresent(job -> decided(job, run.due()));
     }
 

@@ -16,6 +16,7 @@ final class Explanation {
     static List<String> of(Job job, CronState state, Reconciliation<Instance> reconciliation, Instant now) {
         var sentences = new ArrayList<String>();
         sentences.add(trigger(job));
+        EarlySlots.warning(job, now).ifPresent(sentences::add);
         for (var instance : state.instances(job.name())) {
             sentences.add("The run scheduled for %s is on agent '%s' (%s) as task '%s'%s."
                     .formatted(

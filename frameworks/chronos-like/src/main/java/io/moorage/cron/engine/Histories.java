@@ -14,6 +14,8 @@ final class Histories {
     /** Of a job, however many there are. */
     static final int HISTORY_ENTRIES_MIN = 5;
 
+    private static final int TRIMMED_PER_TURN_MAX = 50;
+
     private final Map<JobName, History> histories = new HashMap<>();
     private final Set<JobName> wholeHistories = new HashSet<>();
     private final StateWriter writer;
@@ -63,6 +65,20 @@ final class Histories {
                     StateKey.history(name, History.place(number)),
                     StateCodec.write(history.entries().get(age), number));
         }
+    }
+
+    void trim() {
+        histories.entrySet().stream()
+                .filter(job ->
+                        job.getValue().entries().size() > HISTORY_ENTRIES_MIN && !wholeHistories.contains(job.getKey()))
+                .limit(TRIMMED_PER_TURN_MAX)
+                .forEach(job -> {
+                    var before = job.getValue();
+                    job.setValue(new History(before.entries().subList(0, HISTORY_ENTRIES_MIN), before.newest()));
+                    for (long number = before.oldest(); number < job.getValue().oldest(); number++) {
+                        writer.delete(StateKey.history(job.getKey(), History.place(number)));
+                    }
+                });
     }
 
     private static int entriesMax(int jobCount) {

@@ -3,7 +3,9 @@ package io.moorage.cron.engine;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
+import io.moorage.workload.state.ClockCorrection;
 import io.moorage.workload.task.InstanceListener;
+import java.time.Instant;
 
 /** What facts about launched runs mean. */
 final class InstanceFacts implements InstanceListener<Instance> {
@@ -22,7 +24,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
         }
         state.put(
                 status.state() == TaskState.TASK_RUNNING
-                        ? instance.startedAt(status.timestamp())
+                        ? instance.startedAt(startTime(turn, instance, status))
                         : instance.reachable());
     }
 
@@ -44,5 +46,14 @@ final class InstanceFacts implements InstanceListener<Instance> {
     @Override
     public void settled(Instance instance) {
         state.touch(instance);
+    }
+
+    /** The time limit counts from the start, so a time that shows the agent's clock to be wrong is not used. */
+    private static Instant startTime(Turn turn, Instance instance, TaskStatus status) {
+        var at = status.timestamp();
+        return at.isAfter(turn.now().plus(ClockCorrection.TOLERANCE))
+                        || at.isBefore(instance.stagedAt().minus(ClockCorrection.TOLERANCE))
+                ? turn.now()
+                : at;
     }
 }

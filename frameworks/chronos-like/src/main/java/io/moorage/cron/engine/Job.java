@@ -33,9 +33,14 @@ public record Job(JobDefinition definition, Progress progress) {
 
     /** The slot to be decided next; absent if time does not trigger the job. */
     public Optional<Instant> nextSlot() {
-        return disabled() || !(definition.trigger() instanceof Trigger.Scheduled scheduled)
-                ? Optional.empty()
-                : scheduled.schedule().next(progress.decidedUntil());
+        if (disabled() || !(definition.trigger() instanceof Trigger.Scheduled scheduled)) {
+            return Optional.empty();
+        }
+        var slot = scheduled.schedule().next(progress.decidedUntil());
+        while (slot.isPresent() && progress.ranEarly().contains(slot.get())) {
+            slot = scheduled.schedule().next(slot.get());
+        }
+        return slot;
     }
 
     /** Those to come, at most so many. */

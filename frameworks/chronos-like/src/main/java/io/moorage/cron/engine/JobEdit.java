@@ -6,6 +6,7 @@ import io.moorage.cron.model.Trigger.Scheduled;
 import io.moorage.cron.schedule.RepeatingInterval;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Applies a definition to a stored job without causing, repeating or dropping a run. */
@@ -20,7 +21,8 @@ final class JobEdit {
         }
         var old = stored.get();
         var job = given.trigger() instanceof Scheduled trigger ? reschedule(now, old, given, trigger) : old.with(given);
-        return job.with(job.progress().with(counters).retainParents(job.parents()));
+        var progress = EarlySlots.ahead(job, now) ? job.progress().rewound(now, List.of()) : job.progress();
+        return job.with(progress.with(counters).retainParents(job.parents()));
     }
 
     private static Job reschedule(Instant now, Job old, JobDefinition given, Scheduled trigger) {

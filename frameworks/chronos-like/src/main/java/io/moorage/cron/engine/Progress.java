@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The part of a job's state that its runs change.
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param succeeded the successes of parents that have not started a run yet, oldest first
  * @param lastOrigin the origin of the run that finished last, which a manual run repeats
  * @param alerts the webhook conditions that have begun and not ended
+ * @param ranEarly the slots after {@code decidedUntil} that ran while the clock was ahead, in order
  */
 public record Progress(
         Counters counters,
@@ -22,7 +24,8 @@ public record Progress(
         List<ParentSuccess> succeeded,
         Origin lastOrigin,
         List<Backfill> backfills,
-        Set<Webhook.Event> alerts) {
+        Set<Webhook.Event> alerts,
+        List<Instant> ranEarly) {
     /** A successful run of a parent, with its {@link Origin#forks}. */
     public record ParentSuccess(JobName parent, Map<JobName, String> forks) {}
 
@@ -30,34 +33,59 @@ public record Progress(
         succeeded = List.copyOf(succeeded);
         backfills = List.copyOf(backfills);
         alerts = Set.copyOf(alerts);
+        ranEarly = ranEarly.isEmpty()
+                ? List.of()
+                : ranEarly.stream()
+                        .filter(decidedUntil::isBefore)
+                        .distinct()
+                        .sorted()
+                        .toList();
     }
 
     static Progress from(Instant decidedUntil, Counters counters) {
-        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of());
+        return new Progress(counters, decidedUntil, List.of(), Origin.NONE, List.of(), Set.of(), List.of());
     }
 
     Progress with(Counters changed) {
-        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts);
+        return new Progress(changed, decidedUntil, succeeded, lastOrigin, backfills, alerts, ranEarly);
     }
 
     Progress decidedUntil(Instant changed) {
-        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts);
+        return new Progress(counters, changed, succeeded, lastOrigin, backfills, alerts, ranEarly);
     }
 
     Progress succeeded(List<ParentSuccess> changed) {
-        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts);
+        return new Progress(counters, decidedUntil, changed, lastOrigin, backfills, alerts, ranEarly);
     }
 
     Progress lastOrigin(Origin changed) {
-        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts);
+        return new Progress(counters, decidedUntil, succeeded, changed, backfills, alerts, ranEarly);
     }
 
     Progress backfills(List<Backfill> changed) {
-        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts);
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, changed, alerts, ranEarly);
     }
 
     Progress alerts(Set<Webhook.Event> changed) {
-        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed);
+        return new Progress(counters, decidedUntil, succeeded, lastOrigin, backfills, changed, ranEarly);
+    }
+
+    /** Makes the slots after {@code now} undecided again, except those that ran. */
+    Progress rewound(Instant now, List<Instant> ran) {
+        var past = backfills.stream()
+                .filter(backfill -> !backfill.next().isAfter(now))
+                .map(backfill -> backfill.until().isAfter(now)
+                        ? new Backfill(backfill.scheduleText(), backfill.zone(), backfill.next(), now, now)
+                        : backfill)
+                .toList();
+        return new Progress(
+                counters,
+                now,
+                succeeded,
+                lastOrigin,
+                past,
+                alerts,
+                Stream.concat(ranEarly.stream(), ran.stream()).toList());
     }
 
     /** Drops the successes of jobs that are no longer parents. */

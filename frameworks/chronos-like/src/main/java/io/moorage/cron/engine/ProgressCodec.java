@@ -10,6 +10,7 @@ import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Webhook;
 import io.moorage.workload.state.StoredJson;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class ProgressCodec {
         }
         new TreeSet<>(progress.alerts())
                 .forEach(alert -> json.withArrayProperty("alerts").add(alert.name()));
+        progress.ranEarly().forEach(slot -> json.withArrayProperty("ranEarly").add(slot.toEpochMilli()));
         return json;
     }
 
@@ -60,7 +62,11 @@ final class ProgressCodec {
                 json.path("alerts")
                         .valueStream()
                         .map(alert -> Webhook.Event.valueOf(alert.asText()))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                json.path("ranEarly")
+                        .valueStream()
+                        .map(slot -> Instant.ofEpochMilli(slot.longValue()))
+                        .toList());
     }
 
     private static Backfill readBackfill(JsonNode json) {

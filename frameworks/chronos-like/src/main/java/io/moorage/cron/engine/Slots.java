@@ -44,8 +44,11 @@ final class Slots {
     }
 
     void decide(Turn turn) {
-        schedule();
         int cost = 0;
+        for (; !state.ahead().isEmpty() && cost < COST_MAX; cost += MISSED_COST) {
+            state.job(state.ahead().remove()).ifPresent(job -> EarlySlots.resume(state, job, turn.now()));
+        }
+        schedule();
         for (var name = next.due(turn.now()); name.isPresent() && cost < COST_MAX; name = next.due(turn.now())) {
             cost += decide(turn, state.job(name.get()).orElseThrow());
         }
@@ -54,7 +57,7 @@ final class Slots {
 
     /** When the next slot is. */
     Optional<Instant> first() {
-        return next.first();
+        return state.ahead().isEmpty() ? next.first() : Optional.of(Instant.EPOCH);
     }
 
     private void schedule() {

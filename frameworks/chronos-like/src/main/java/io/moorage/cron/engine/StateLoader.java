@@ -5,8 +5,11 @@ import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
 import io.moorage.cron.model.JobName;
 import io.moorage.workload.state.StateReader;
+import io.moorage.workload.state.StoredTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -21,12 +24,24 @@ public final class StateLoader {
         this.now = now;
     }
 
+    /** Returns the stored times that delays depend on. Slots are not among them; see {@link EarlySlots}. */
+    public static List<StoredTime> times(Duration retryAfter) {
+        return List.of(
+                StoredTime.past(StateKey.INSTANCE, "/stagedAt"),
+                StoredTime.past(StateKey.INSTANCE, "/startedAt"),
+                StoredTime.past(StateKey.INSTANCE, "/unreachableSince"),
+                StoredTime.past(StateKey.WAVE, "/decidedAt"),
+                new StoredTime(StateKey.RUN, "/notBefore", json -> retryAfter),
+                new StoredTime(StateKey.WEBHOOK, "/notBefore", json -> WebhookOutbox.RETRY_MAX));
+    }
+
     public static CronState load(Map<String, Blob> stored, Instant now) {
         var loader = new StateLoader(now);
         // In the order of their keys: a job is there before its progress.
         new StateReader(StateCodec.VERSION_MAX, loader.state::quarantine).readJson(stored, loader::restore);
         loader.histories.forEach((name, entries) -> loader.state.histories().restore(name, History.of(entries)));
         loader.state.restored();
+        loader.state.findAhead(now);
         return loader.state;
     }
 

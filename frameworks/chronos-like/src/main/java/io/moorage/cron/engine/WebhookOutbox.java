@@ -27,6 +27,7 @@ final class WebhookOutbox {
     static final int OF_JOB_MAX = 100;
     static final int ATTEMPTS_MAX = 10;
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+    static final Duration RETRY_MAX = FIRST_RETRY.multipliedBy(1L << (ATTEMPTS_MAX - 2));
     private static final int VERSION = 1;
 
     private record Message(long number, JobName job, String body, int failures, Instant notBefore) {

@@ -66,6 +66,26 @@ public final class Api {
         };
     }
 
+    /** Returns whether a request is a dry run, or disables a job without changing what it runs. */
+    public boolean addsNothing(Turn turn, Request request) {
+        var whole = Call.of(request);
+        var call = whole.from(whole.segments().indexOf("scheduler") + 1);
+        if (!List.of("iso8601", "dependency").contains(call.resource())
+                || !(body(call) instanceof Result.Ok<ObjectNode> body)) {
+            return call.resource().equals("dry-run");
+        }
+        var read = call.resource().equals("dependency")
+                ? JobReader.readDependent(body.value())
+                : JobReader.readScheduled(body.value(), turn.now());
+        return read instanceof Result.Ok<JobDefinition> given
+                && given.value().policy().disabled()
+                && engine.state()
+                        .job(given.value().name())
+                        .filter(job ->
+                                job.definition().spec().equals(given.value().spec()))
+                        .isPresent();
+    }
+
     private Response create(Turn turn, Call call, Function<ObjectNode, Result<JobDefinition>> reader) {
         if (!call.rest().isEmpty()) {
             return ChronosAnswer.unknown(call);

@@ -75,13 +75,21 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
     }
 
     public JobDefinition asDisabled() {
+        return withDisabled(true);
+    }
+
+    public JobDefinition asEnabled() {
+        return withDisabled(false);
+    }
+
+    private JobDefinition withDisabled(boolean disabled) {
         return new JobDefinition(
                 name,
                 trigger,
                 spec,
                 new Policy(
                         policy.retries,
-                        true,
+                        disabled,
                         policy.softError,
                         policy.overlap,
                         policy.highPriority,

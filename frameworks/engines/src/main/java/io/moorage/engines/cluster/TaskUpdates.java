@@ -54,7 +54,9 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
     private void recordFailure(Instant now, Instance task, Component component, TaskStatus status) {
         var history = clusters.history(task.launch().cluster(), component.name());
         boolean proven = history.readyDigest().equals(component.digest());
-        var previous = history.failure().map(Failure::backoff).filter(last -> !proven || !last.forgotten(BACKOFF, now));
+        var previous = history.failure()
+                .map(Failure::backoff)
+                .filter(last -> proven ? !last.forgotten(BACKOFF, now) : !last.startsAfter(now));
         // Tasks that were launched together count as one attempt.
         var backoff = previous.filter(last -> task.since().isBefore(last.notBefore()))
                 .orElseGet(() -> Backoff.afterFailure(previous, BACKOFF, now));

@@ -8,16 +8,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** The stored versions of all apps. They stay encoded, sharing their bytes with the master, and are decoded on demand. */
 final class AppVersions {
     private final Map<AppId, NavigableMap<Instant, Blob>> records = new HashMap<>();
+    private final Set<AppId> untrimmed = new LinkedHashSet<>();
     private final StateWriter writer;
     private final StateReader reader;
 
@@ -55,13 +58,37 @@ final class AppVersions {
         }
     }
 
+    /** Returns the apps that have had several versions for longest without a call of {@link #retain}. */
+    List<AppId> takeUntrimmed(int max) {
+        var taken = untrimmed.stream().limit(max).toList();
+        taken.forEach(untrimmed::remove);
+        return taken;
+    }
+
+    /** Deletes all other versions of the app. */
+    void retain(AppId id, Set<Instant> needed) {
+        for (var version : oldestFirst(id)) {
+            if (!needed.contains(version)) {
+                of(id).remove(version);
+                writer.delete(StateKey.version(id, version));
+            }
+        }
+        if (of(id).size() > 1) {
+            untrimmed.add(id); // Fewer may be needed later.
+        }
+    }
+
     void remove(AppId id) {
         of(id).keySet().forEach(version -> writer.delete(StateKey.version(id, version)));
         records.remove(id);
+        untrimmed.remove(id);
     }
 
     void restore(AppId id, Instant version, Blob stored) {
         records.computeIfAbsent(id, absent -> new TreeMap<>()).put(version, stored);
+        if (of(id).size() > 1) {
+            untrimmed.add(id);
+        }
     }
 
     private NavigableMap<Instant, Blob> of(AppId id) {

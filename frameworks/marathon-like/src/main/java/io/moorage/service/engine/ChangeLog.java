@@ -33,6 +33,7 @@ final class ChangeLog {
     private final NavigableMap<Instant, List<Entry>> byVersion = new TreeMap<>();
     private final StateWriter writer;
     private final StateReader reader;
+    private Instant newest = Instant.EPOCH;
     private int count;
     private long bytes;
 
@@ -61,7 +62,7 @@ final class ChangeLog {
     }
 
     Instant newest() {
-        return byVersion.isEmpty() ? Instant.EPOCH : byVersion.lastKey();
+        return newest;
     }
 
     List<Entry> at(Instant version) {
@@ -93,11 +94,23 @@ final class ChangeLog {
             change.forEach(entry -> writer.put(entry.key(), entry.stored));
         }
         while (count > (fits ? ENTRIES_MAX : 0) || bytes > BYTES_MAX) {
-            for (var entry : byVersion.pollFirstEntry().getValue()) {
-                writer.delete(entry.key());
-                count--;
-                bytes -= entry.stored.length();
-            }
+            deleteOldest();
+        }
+    }
+
+    /** Deletes the oldest half of the log by size, but no change from {@code keptFrom} on. */
+    void trim(Instant keptFrom) {
+        long target = bytes / 2;
+        while (bytes > target && byVersion.firstKey().isBefore(keptFrom)) {
+            deleteOldest();
+        }
+    }
+
+    private void deleteOldest() {
+        for (var entry : byVersion.pollFirstEntry().getValue()) {
+            writer.delete(entry.key());
+            count--;
+            bytes -= entry.stored.length();
         }
     }
 
@@ -111,6 +124,7 @@ final class ChangeLog {
 
     private void keep(Entry entry) {
         byVersion.computeIfAbsent(entry.version, absent -> new ArrayList<>(1)).add(entry);
+        newest = entry.version.isAfter(newest) ? entry.version : newest;
         count++;
         bytes += entry.stored.length();
     }

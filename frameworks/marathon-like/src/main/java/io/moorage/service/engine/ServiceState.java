@@ -76,6 +76,10 @@ public final class ServiceState {
         return listeners;
     }
 
+    AppVersions appVersions() {
+        return versions;
+    }
+
     ChangeLog changes() {
         return changes;
     }

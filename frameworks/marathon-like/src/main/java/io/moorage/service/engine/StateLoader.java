@@ -5,13 +5,31 @@ import io.moorage.api.Blob;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.state.StateReader;
 import io.moorage.workload.state.StateStore;
+import io.moorage.workload.state.StoredTime;
 import io.moorage.workload.volume.PersistentVolumes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads what was put. A record that cannot be read is reported and never touched again. */
 public final class StateLoader {
+    /** The stored times that delays depend on. */
+    public static final List<StoredTime> TIMES = List.of(
+            StoredTime.past(StateKey.INSTANCE, "/stagedAt"),
+            StoredTime.past(StateKey.INSTANCE, "/startedAt"),
+            StoredTime.past(StateKey.INSTANCE, "/workingSince"),
+            StoredTime.past(StateKey.INSTANCE, "/unreachableSince"),
+            new StoredTime(
+                    StateKey.INSTANCE,
+                    "/killAt",
+                    json -> Duration.ofSeconds(json.path("shutdownDelaySeconds").asInt(0))),
+            new StoredTime(
+                    StateKey.HISTORY,
+                    "/delay/notBefore",
+                    json -> Duration.ofMillis(json.at("/delay/millis").asLong(0))));
+
     private StateLoader() {}
 
     public static ServiceState load(Map<String, Blob> stored) {

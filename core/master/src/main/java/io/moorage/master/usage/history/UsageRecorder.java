@@ -1,6 +1,7 @@
 package io.moorage.master.usage.history;
 
 import io.moorage.api.AgentId;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.turn.Turn;
 import io.moorage.link.ToMaster;
 import io.moorage.master.usage.UsageLedger;
@@ -23,6 +24,7 @@ public final class UsageRecorder {
     private final InstantSource clock;
     private final Deque<Recorded> pending = new ArrayDeque<>();
     private @Nullable UsageLedger ledger;
+    private @Nullable ClusterState state;
     private long openedAt;
     private long now;
 
@@ -35,6 +37,7 @@ public final class UsageRecorder {
     /** Applies a released turn. The first one of a leadership starts the recording. */
     public synchronized void released(Turn turn) {
         advance();
+        state = turn.after();
         if (ledger == null) {
             ledger = new UsageLedger(turn.after(), now);
             openedAt = now;
@@ -55,6 +58,7 @@ public final class UsageRecorder {
         advance();
         cut(now);
         ledger = null;
+        state = null;
     }
 
     /** Removes and returns the finished blocks. */
@@ -67,7 +71,16 @@ public final class UsageRecorder {
 
     private void advance() {
         long before = now;
-        now = Math.max(before, clock.millis());
+        long wall = clock.millis();
+        if (before - wall > SILENCE_MILLIS_MAX) {
+            // The clock was set back. Waiting for it to catch up would record nothing meanwhile.
+            cut(before);
+            ledger = state == null ? null : new UsageLedger(state, wall);
+            now = wall;
+            openedAt = wall;
+            return;
+        }
+        now = Math.max(before, wall);
         var current = ledger;
         if (current == null) {
             return;

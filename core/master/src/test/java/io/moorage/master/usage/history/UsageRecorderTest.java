@@ -41,6 +41,17 @@ class UsageRecorderTest {
     }
 
     @Test
+    void shouldResumeAtTheTrueTimeAfterTheClockWasADayAhead() {
+        now = 86_404_000;
+        recorder.drain();
+        now = 24_000;
+        recorder.drain();
+        now = 41_000;
+
+        assertThat(cpuSeconds()).containsExactly(6.0, 10.0);
+    }
+
+    @Test
     void shouldLimitTheBlocksThatWaitForTheDisk() {
         while (now < 500_000) {
             now += 10_000;
