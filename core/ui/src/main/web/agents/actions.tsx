@@ -1,6 +1,6 @@
-import { ActionButton, DialogButton, Field, FormDialog, toast } from '../components';
+import { ActionButton, DialogButton, Field, FormDialog, Notice, toast } from '../components';
 import { apiPath, call } from '../data/http';
-import { plural } from '../format';
+import { plural, shortTaskId } from '../format';
 import type { AgentDetail, DrainRequest } from '../schema';
 
 function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => void }) {
@@ -16,6 +16,12 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
         This agent runs {plural(agent.tasks, 'task')}. Service instances move to other agents first, and the remaining tasks are killed. A
         drain cannot be canceled; you can reactivate the agent when it is empty.
       </p>
+      {agent.tasksWithVolumes?.length ? (
+        <Notice tone="warn">
+          {plural(agent.tasksWithVolumes.length, 'task')} with a persistent volume cannot move to another agent:{' '}
+          {agent.tasksWithVolumes.slice(0, 10).map(shortTaskId).join(', ')}. Such tasks stay stopped until you reactivate the agent.
+        </Notice>
+      ) : null}
       <Field label="Deadline in seconds" hint="How long services have to move. 0 kills all tasks at once.">
         <input name="deadline" type="number" min={0} required defaultValue="300" />
       </Field>

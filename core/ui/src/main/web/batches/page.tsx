@@ -9,7 +9,7 @@ import { Explain } from '../frameworks/explain';
 import type { Batch, BatchDefinition, BatchStatus } from '../schema';
 import { href, navigate } from '../shell/router';
 import { UsagePlots } from '../usage/plots';
-import { Reasons } from '../workloads/status';
+import { Reasons, useCauses } from '../workloads/status';
 import { batchPath, retry } from './api';
 import { Progress } from './progress';
 import { Dependencies, Steps } from './steps';
@@ -18,6 +18,7 @@ import { BatchTasks, BatchTimeline } from './tasks';
 export function BatchPage({ id }: { id: string }) {
   const result = useData<BatchStatus>(`${batchPath(id)}/status`);
   const job = result.data?.job;
+  const { blocked, lines } = useCauses('batch', id);
   return (
     <>
       <PageHeader
@@ -42,7 +43,7 @@ export function BatchPage({ id }: { id: string }) {
             <Card title="Progress">
               <Progress job={status.job} />
             </Card>
-            <Reasons tone={status.job.live > 0 ? 'info' : 'warn'} sentences={status.why}>
+            <Reasons tone={status.job.live > 0 ? 'info' : 'warn'} sentences={blocked ? lines : status.why}>
               <Explain plugin="batch" id={id} />
             </Reasons>
             <Tabs label="Job details" tabs={tabs(status)} />

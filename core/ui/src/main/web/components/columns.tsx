@@ -6,13 +6,13 @@ import { Time } from './inline';
 import { Meter } from './meter';
 import type { Column } from './table';
 
-export const statusColumn: Column<{ status: string; message?: string }> = {
+export const statusColumn: Column<{ status: string; message?: string; details?: { phase?: string } }> = {
   id: 'status',
   title: 'Status',
   sortable: true,
-  cell: ({ status, message }) => (
+  cell: ({ status, message, details }) => (
     <>
-      <StatusBadge status={status} />
+      <StatusBadge status={details?.phase ?? status} />
       <small class="two-lines" title={message}>
         {status !== 'finished' && shortenIds(message)}
       </small>

@@ -8,7 +8,7 @@ import { DefinitionView, type Requested, code, describeResources } from '../edit
 import { formatDuration, formatNumber } from '../format';
 import { href } from '../shell/router';
 import { UsagePlots } from '../usage/plots';
-import { Reasons, WorkloadStatus } from '../workloads/status';
+import { Reasons, WorkloadStatus, useCauses } from '../workloads/status';
 import { type CronJob, type RelatedJob, jobPath } from './api';
 import { ActivityControls, JobControls } from './controls';
 import { NextRuns } from './next-runs';
@@ -31,6 +31,7 @@ interface JobDefinition extends Requested {
 
 export function JobPage({ name }: { name: string }) {
   const result = useData<CronJob>(jobPath('status', name));
+  const { blocked, lines } = useCauses('cron', name);
   // The revision in the path makes it load again after a change.
   const definitionPath = result.data && withQuery(jobPath('definition', name), { revision: result.data.revision });
   const definition = useData<Stored<JobDefinition>>(definitionPath, { intervalMillis: Infinity, keepPrevious: true }).data?.definition;
@@ -47,7 +48,7 @@ export function JobPage({ name }: { name: string }) {
       <Loaded result={result}>
         {(job) => (
           <>
-            <Reasons tone={job.queued > 0 ? 'warn' : 'info'} sentences={job.sentences.slice(job.nextSlots.length > 0 ? 1 : 0)}>
+            <Reasons tone={blocked || job.queued > 0 ? 'warn' : 'info'} sentences={blocked ? lines : job.sentences.slice(job.nextSlots.length > 0 ? 1 : 0)}>
               <ActivityControls job={job} />
             </Reasons>
             <div class="columns">

@@ -41,7 +41,7 @@ export function DeploymentCard({ service, deployment }: { service: Service; depl
         <InstanceBar title="New instances" counts={service.current} desired={service.instances} />
         <InstanceBar title="Old instances" counts={service.outdated} desired={service.instances} />
       </div>
-      {state !== 'failed' && service.waiting === 0 && <Reasons tone="warn" sentences={service.failingChecks} />}
+      {(state === 'paused' || state === 'awaiting-promotion') && service.waiting === 0 && <Reasons tone="warn" sentences={service.failingChecks} />}
     </Card>
   );
 }

@@ -7,7 +7,7 @@ import { formatNumber, plural, relativeTime } from '../format';
 import { Explain } from '../frameworks/explain';
 import { href } from '../shell/router';
 import { UsagePlots } from '../usage/plots';
-import { Reasons, WorkloadStatus } from '../workloads/status';
+import { Reasons, WorkloadStatus, useCauses } from '../workloads/status';
 import { type Service, servicePath } from './api';
 import { Autoscaling } from './autoscaling';
 import { ServiceControls } from './controls';
@@ -79,22 +79,25 @@ function Addresses({ id }: { id: string }) {
   );
 }
 
+const NEXT_ATTEMPT = /^(The next attempt is) in [^,]+,/;
+
 function Problems({ service }: { service: Service }) {
-  const { id, waiting, nextTryAt, sentences, failingChecks, failedDeployment: failure, deployment } = service;
+  const { id, kind, waiting, nextTryAt, sentences, failedDeployment: failure, deployment } = service;
+  const { lines } = useCauses(kind, id);
   const now = useNow();
-  const countDown = (sentence: string) =>
-    nextTryAt ? sentence.replace(/^(The next attempt is) in [^,]+,/, `$1 ${relativeTime(nextTryAt, now)},`) : sentence;
+  const retry = nextTryAt
+    ? sentences.filter((sentence) => NEXT_ATTEMPT.test(sentence)).map((sentence) => sentence.replace(NEXT_ATTEMPT, `$1 ${relativeTime(nextTryAt, now)},`))
+    : [];
+  // The deployment card shows these states.
+  const halted = deployment?.state === 'paused' || deployment?.state === 'awaiting-promotion';
+  const causes = lines.filter((line) => line !== failure?.message && !(halted && waiting === 0 && line === lines.at(-1)));
   return (
     <>
       {failure && <Reasons tone="bad" sentences={[`The deployment of version ${failure.version} failed: ${failure.message}`]} />}
-      {waiting > 0 ? (
-        <Reasons tone="warn" sentences={sentences.map(countDown)}>
-          {nextTryAt && <ActionButton label="Retry now" run={() => call('DELETE', `${servicePath('queue', id)}/delay`)} />}
-          <Explain plugin="service" id={id} />
-        </Reasons>
-      ) : (
-        !deployment && <Reasons tone="warn" sentences={failingChecks} />
-      )}
+      <Reasons tone="warn" sentences={[...causes, ...retry]}>
+        {nextTryAt && <ActionButton label="Retry now" run={() => call('DELETE', `${servicePath('queue', id)}/delay`)} />}
+        {waiting > 0 && <Explain plugin="service" id={id} />}
+      </Reasons>
     </>
   );
 }

@@ -10,6 +10,7 @@ import { UsagePlots } from '../usage/plots';
 import { useCatalog } from './catalog';
 import { ComponentTable } from './component-table';
 import { RemovalButtons } from './removal';
+import { Reasons, useCauses } from './status';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
 
 const ENDPOINTS_MAX = 200;
@@ -26,12 +27,12 @@ function Access({ workload: { endpoints, hints } }: { workload: WorkloadDetail }
   );
 }
 
-function Waiting({ work, frameworkId }: { work: WaitingWork; frameworkId?: string }) {
+function Waiting({ work, frameworkId, explained }: { work: WaitingWork; frameworkId?: string; explained: boolean }) {
   return (
     <Notice tone="warn">
       <div class="row">
         <p class="spacer">
-          <strong>{`${work.id}: ${work.waiting} waiting.`}</strong> {work.sentences.join(' ')} {work.nearestMiss?.sentence}
+          <strong>{`${work.id}: ${work.waiting} waiting.`}</strong> {!explained && [...work.sentences, work.nearestMiss?.sentence].join(' ')}
         </p>
         <Explain id={work.id} work={{ frameworkId, ...work }} />
       </div>
@@ -44,6 +45,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const { frameworkId, plugin } = useCatalog().data?.kinds.find(({ name }) => name === kind) ?? {};
   const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
+  const { blocked, lines } = useCauses(kind, id);
   const overview = () => (
     <>
       <Access workload={workload} />
@@ -60,8 +62,9 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <pre class="code">{JSON.stringify(definition, null, 2)}</pre> });
   return (
     <>
-      {workload.message && !repeated && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
-      {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} />)}
+      {blocked && <Reasons tone="warn" sentences={lines} />}
+      {workload.message && !repeated && !blocked && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
+      {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} explained={blocked} />)}
       <Tabs label="Workload" tabs={tabs} />
     </>
   );

@@ -1,15 +1,21 @@
 /** The status of a service, cron job or batch job, and the reasons for it. */
 import type { ComponentChildren } from 'preact';
 import { Notice, StatusBadge, type Tone } from '../components';
-import { withQuery } from '../data/http';
+import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatTime, shortenIds } from '../format';
-import type { WorkloadPage } from '../schema';
+import type { WorkloadExplanation, WorkloadPage } from '../schema';
 
 /** The status that the lists show for a workload. */
 export function WorkloadStatus({ kind, id }: { kind: string; id: string }) {
   const row = useData<WorkloadPage>(withQuery('/moorage/v1/lists/workloads', { kind, prefix: id, limit: 1 })).data?.items[0];
-  return row?.id === id ? <StatusBadge status={row.status} /> : null;
+  return row?.id === id ? <StatusBadge status={row.details.phase ?? row.status} /> : null;
+}
+
+/** The master's explanation of a workload, as the CLI prints it. It is blocked if its tasks cannot be placed or reached. */
+export function useCauses(kind: string, id: string): { blocked: boolean; lines: string[] } {
+  const causes = useData<WorkloadExplanation>(apiPath('explain', 'workloads', kind, ...id.split('/').filter(Boolean))).data?.causes ?? [];
+  return { blocked: causes.some(({ type }) => type !== 'status'), lines: causes.map(({ message, fix }) => `${message} ${fix}`.trim()) };
 }
 
 /** A scheduler's explanation, with its times in the browser's time zone. The children are actions. */

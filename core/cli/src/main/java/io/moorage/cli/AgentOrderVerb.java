@@ -20,14 +20,15 @@ abstract class AgentOrderVerb extends AskingVerb {
     abstract String order();
 
     /** What is so now. */
-    abstract String done(String id);
+    abstract String done(String name);
 
     @Override
     ExitCode run() {
         var agents = new Agents(master());
         String id = agents.find(agent);
-        answer(agents.decide(id, order(), Optional.empty()).json());
-        say(done(id));
+        var name = agents.names().apply(id);
+ answer(agents.decide(id, order(), Optional.empty()).json());
+        say(done(name));
         return ExitCode.OK;
     }
 
@@ -43,8 +44,8 @@ abstract class AgentOrderVerb extends AskingVerb {
         }
 
         @Override
-        String done(String id) {
-            return "Deactivated agent '%s'. To undo: moor reactivate %s".formatted(id, id);
+        String done(String name) {
+            return "Deactivated agent '%s'. To undo: moor reactivate %s".formatted(name, name);
         }
     }
 
@@ -60,8 +61,8 @@ abstract class AgentOrderVerb extends AskingVerb {
         }
 
         @Override
-        String done(String id) {
-            return "Reactivated agent '%s'.".formatted(id);
+        String done(String name) {
+            return "Reactivated agent '%s'.".formatted(name);
         }
     }
 
@@ -80,8 +81,8 @@ abstract class AgentOrderVerb extends AskingVerb {
         }
 
         @Override
-        String done(String id) {
-            return "Marked agent '%s' as gone.".formatted(id);
+        String done(String name) {
+            return "Marked agent '%s' as gone.".formatted(name);
         }
     }
 }

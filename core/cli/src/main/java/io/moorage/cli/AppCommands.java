@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
@@ -29,15 +30,15 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
     public void describe() {
         App app = services.app(found.id()).orElse(found);
         List<Exit> exits = app.explanation().exits();
-        List<String> stderr =
-                exits.isEmpty() ? List.of() : sandbox(exits.getFirst()).tail("stderr", ERROR_LINES_MAX);
+        List<String> stderr = exits.isEmpty() ? List.of() : sandbox(exits.getFirst()).tail("stderr", ERROR_LINES_MAX);
         ObjectNode json = Json.object();
         json.set("app", app.json());
         json.put("state", app.state());
         stderr.forEach(json.putArray("lastErrorLines")::add);
         var details = AppDetails.fetch(services.master(), app);
         details.addTo(json);
-        verb.answer(json);
+ var causes = Causes.of(services.master(), Services.KIND, app.id());
+ verb.answer(causes.addTo(json));
         verb.say("%s: %s, %d of %d running%s"
                 .formatted(
                         app.id(),
@@ -65,7 +66,7 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
                         .formatted(
                                 failed.path("version").asText(),
                                 failed.path("message").asText())));
-        app.explanation().sentences().stream().skip(1).forEach(sentence -> verb.say("  reason      " + sentence));
+        causes.before(app.explanation().sentencesBeside(causes).stream().skip(1).toList()).forEach(sentence -> verb.say("  reason      " + sentence));
         app.explanation().nextTryAt().ifPresent(at -> verb.say("  next retry  " + Words.relative(at, verb.now())));
         details.lines(app, verb.now()).forEach(verb::say);
         tasks(app);
@@ -134,17 +135,19 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
     }
 
     @Override
-    public void explain(PlacementPrinter printer, List<WaitingWork> works) {
+    public void explain(PlacementPrinter printer) {
         App app = services.app(id()).orElse(new App(Json.object()));
         var json = Json.object().put("id", id()).put("state", app.state());
         json.set("explain", app.explanation().json());
         verb.say("%s: %s".formatted(id(), app.state()));
-        app.explanation().sentences().forEach(sentence -> verb.say("  " + sentence));
+        var causes = printer.causes(Services.KIND, id(), json);
+ printer.sentences(app.explanation().sentencesBeside(causes));
+        var works = printer.work(Services.KIND, id());
         works.forEach(work -> printer.secrets(new SecretWaits(services.master()).of(work), json));
         if (app.explanation().waiting() > 0) {
             Cluster.read(services.master()).neverFits(app.json()).ifPresent(never -> {
                 json.put("neverFits", never);
-                verb.say("  Cannot be placed in the current cluster: " + never);
+                printer.sentences(List.of("Cannot be placed in the current cluster: " + never));
             });
             works.forEach(work -> {
                 json.set("work", work.json());

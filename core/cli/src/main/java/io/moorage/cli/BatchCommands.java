@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.batch.Job;
 import io.moorage.cli.client.FailedException;
@@ -15,8 +16,9 @@ import java.util.function.Function;
 record BatchCommands(Verb verb, MasterClient master, Job job) implements WorkloadCommands {
     @Override
     public void describe() {
-        verb.answer(job.json());
-        job.lines().forEach(verb::say);
+        var causes = Causes.of(master, "batch", id());
+ verb.answer(causes.addTo(job.json()));
+ job.lines(causes).forEach(verb::say);
         if (job.steps().isEmpty()) {
             verb.say("Resources per task: "
                     + TaskResources.of(job.json().path("definition")).summary());

@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.client.FailedException;
@@ -56,7 +57,7 @@ final class BatchTaskFollower {
             }
             unreadable = copied ? 0 : unreadable + 1;
             if (unreadable == POLLS_BEFORE_EXPLAINING) {
-                outage.bridge(() -> batches.job(id)).why().forEach(verb::warn);
+                Causes.of(master, "batch", id).before(outage.bridge(() -> batches.job(id)).why()).forEach(verb::warn);
             }
             Thread.sleep(POLL_INTERVAL);
         }

@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskFiles;
 import io.moorage.cli.batch.Batches;
@@ -106,8 +107,9 @@ final class BatchVerb extends AskingVerb {
     }
 
     private ExitCode status(Job job) {
-        answer(job.json());
-        job.lines().forEach(this::say);
+        var causes = Causes.of(master(), "batch", job.id());
+ answer(causes.addTo(job.json()));
+ job.lines(causes).forEach(this::say);
         return ExitCode.OK;
     }
 

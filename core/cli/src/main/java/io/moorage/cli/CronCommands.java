@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
@@ -15,8 +16,9 @@ import java.util.function.Function;
 record CronCommands(Verb verb, MasterClient master, Job job) implements WorkloadCommands {
     @Override
     public void describe() {
-        verb.answer(job.json());
-        job.lines().forEach(verb::say);
+        var causes = Causes.of(master, "cron", id());
+ verb.answer(causes.addTo(job.json()));
+ job.lines(causes).forEach(verb::say);
         verb.say("Resources per run: " + TaskResources.of(job.json()).summary());
     }
 

@@ -1,5 +1,8 @@
 package io.moorage.cli;
 
+import io.moorage.cli.service.Task;
+import java.util.stream.Collectors;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -19,7 +22,8 @@ import picocli.CommandLine.Parameters;
         description = "Stop offering an agent's resources, move its service instances, then kill its other tasks.",
         footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
 final class DrainVerb extends AskingVerb {
-    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+    private static final int TASKS_LISTED_MAX = 10;
+ private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
@@ -61,14 +65,35 @@ final class DrainVerb extends AskingVerb {
                 .ifPresent(time -> body.put("maxGracePeriodSeconds", time.toMillis() / 1000.0));
         var agents = new Agents(master());
         String id = agents.find(agent);
+        var name = agents.names().apply(id);
+        var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
         agents.decide(id, "drain", Optional.of(body));
-        JsonNode after = detach ? agents.one(id) : drained(agents, id);
+        warnOfVolumes(stranded, name);
+        JsonNode after = detach ? agents.one(id) : drained(agents, id, name);
         answer(after);
         say(
                 over(after)
-                        ? "Agent '%s' is %s.".formatted(id, markGone ? "drained and gone" : "drained")
-                        : "Agent '%s' is draining.".formatted(id));
+                        ? "Agent '%s' is %s.".formatted(name, markGone ? "drained and gone" : "drained")
+                        : "Agent '%s' is draining.".formatted(name));
         return ExitCode.OK;
+    }
+
+    private void warnOfVolumes(List<JsonNode> tasks, String name) {
+        if (tasks.isEmpty()) {
+            return;
+        }
+        var listed = tasks.stream()
+                .limit(TASKS_LISTED_MAX)
+                .map(task -> Task.name(task.asText()))
+                .collect(Collectors.joining(", "));
+        warn("%s with a persistent volume cannot move to another agent: %s%s. %s"
+                .formatted(
+                        Words.count(tasks.size(), "task"),
+                        listed,
+                        tasks.size() > TASKS_LISTED_MAX ? ", and more" : "",
+                        markGone
+                                ? "The volumes and their data are lost when the agent is marked gone."
+                                : "Such tasks stay stopped until you run 'moor reactivate %s'.".formatted(name)));
     }
 
     private static Duration parsed(String option, String text) {
@@ -79,7 +104,7 @@ final class DrainVerb extends AskingVerb {
                         "moor drain AGENT %s 5m".formatted(option)));
     }
 
-    private JsonNode drained(Agents agents, String id) throws InterruptedException {
+    private JsonNode drained(Agents agents, String id, String name) throws InterruptedException {
         Instant until = now().plusSeconds(timeoutSeconds);
         int before = -1;
         for (JsonNode now = agents.one(id); ; now = agents.one(id)) {
@@ -88,12 +113,12 @@ final class DrainVerb extends AskingVerb {
             }
             int tasks = now.path("tasks").asInt();
             if (tasks != before) {
-                say("Draining agent '%s': %s left.".formatted(id, Words.count(tasks, "task")));
+                say("Draining agent '%s': %s left.".formatted(name, Words.count(tasks, "task")));
                 before = tasks;
             }
             if (now().isAfter(until)) {
                 throw FailedException.refused(
-                        "Timed out waiting for agent '%s' to drain.".formatted(id),
+                        "Timed out waiting for agent '%s' to drain.".formatted(name),
                         "After %d s, %s still on the agent%s."
                                 .formatted(
                                         timeoutSeconds, tasks == 1 ? "1 task is" : tasks + " tasks are", waitsFor(now)),

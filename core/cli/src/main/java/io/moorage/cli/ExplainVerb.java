@@ -1,5 +1,8 @@
 package io.moorage.cli;
 
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.service.Agents;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -21,19 +24,23 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "explain",
-        description = "Explain why work is waiting: which rule rejected which agent, and what would have to change.")
+        description = "Explain why a workload is not running, and what would have to change.")
 final class ExplainVerb extends AskingVerb {
 
     private static final String FRAMEWORK = "framework";
     private static final String ROLE = "role";
+ private static final int WORKLOADS_MAX = 3;
 
     @Parameters(
             paramLabel = "ID",
             description = "a workload (ID or KIND:ID), a task of an app, a framework ID or name, or a role")
     private String id = "";
 
-    @Option(names = "--agent", paramLabel = "AGENT", description = "only show the result for this agent ID")
+    @Option(names = "--agent", paramLabel = "AGENT", description = "show the details for one agent: its ID, ID suffix (A1) or hostname")
     private Optional<String> agent = Optional.empty();
+
+    @Option(names = "--details", description = "also show every rejected offer, rule and recent decision")
+    private boolean details;
 
     ExplainVerb(Surroundings surroundings) {
         super(surroundings);
@@ -48,7 +55,17 @@ final class ExplainVerb extends AskingVerb {
     @Override
     ExitCode run() {
         var offering = new Offering(master());
-        var printer = new PlacementPrinter(this, offering, agent);
+        agent = agent.map(name -> {
+            var agents = new Agents(offering.master());
+            return agents.matching(name).isEmpty() ? name : agents.find(name);
+        });
+        var printer = new PlacementPrinter(this, offering, agent, details || agent.isPresent());
+        explain(offering, printer);
+        printer.finish();
+        return ExitCode.OK;
+    }
+
+    private void explain(Offering offering, PlacementPrinter printer) {
         var adapters = KindAdapter.all(this, offering.master());
         var workloads = KindClient.search(
                         offering.master(), id, adapters.keySet(), failed -> warn(failed.what() + " " + failed.why()))
@@ -66,19 +83,20 @@ final class ExplainVerb extends AskingVerb {
                 && works.stream()
                         .allMatch(work ->
                                 work.plugin().equals(workloads.getFirst().kind().plugin()))) {
-            new KindCommands(this, workloads.getFirst()).explain(printer, works);
-            return ExitCode.OK;
+            new KindCommands(this, workloads.getFirst()).explain(printer);
+ return;
         }
         requireOne(workloads, works, frameworks, role);
         if (!works.isEmpty()
                 && Optional.ofNullable(adapters.get(works.getFirst().plugin()))
                         .filter(KindAdapter::explains)
                         .isEmpty()) {
-            return work(printer, works.getFirst());
+            work(printer, works.getFirst(), adapters.containsKey(works.getFirst().plugin()));
+ return;
         }
         if (frameworks.isEmpty() && role.isEmpty()) {
-            new WorkloadLookup(this, offering.master()).find(id).explain(printer, works);
-            return ExitCode.OK;
+            new WorkloadLookup(this, offering.master()).find(id).explain(printer);
+ return;
         }
         var explained = role.or(() -> offering.framework(frameworks.getFirst(), agent));
         if (explained.isEmpty()) {
@@ -90,10 +108,11 @@ final class ExplainVerb extends AskingVerb {
         }
         var json = Json.object().put("id", id);
         var waits = new SecretWaits(offering.master());
+        say((role.isPresent() ? "Role %s:" : "Framework %s:").formatted(id));
+        role.ifPresent(known -> printer.print(Causes.ofWorkloads(offering.master(), "&role=" + MasterClient.query(id), WORKLOADS_MAX)));
         printer.secrets(role.isPresent() ? waits.ofRole(id) : waits.ofFramework(frameworks.getFirst()), json);
-        answer(json.set("offers", explained.get().json()));
-        explained.get().lines().forEach(this::say);
-        return ExitCode.OK;
+        printer.offers(explained.get(), json);
+ answer(json);
     }
 
     private boolean meant(String what) {
@@ -118,12 +137,15 @@ final class ExplainVerb extends AskingVerb {
         }
     }
 
-    private ExitCode work(PlacementPrinter printer, WaitingWork work) {
+    /** The bundled plugins serve the kind of their own name. */
+    private void work(PlacementPrinter printer, WaitingWork work, boolean bundled) {
         var json = Json.object().put("id", id);
         json.set("work", work.json());
         say("%s (plugin %s): %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
-        printer.placement(work, json);
-        answer(json);
-        return ExitCode.OK;
+        if (bundled) {
+ printer.causes(work.plugin(), id, json);
+ }
+ printer.placement(work, json);
+ answer(json);
     }
 }

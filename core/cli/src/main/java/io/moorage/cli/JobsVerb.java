@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
@@ -174,8 +175,9 @@ final class JobsVerb extends AskingVerb {
     }
 
     private ExitCode show(Job job) {
-        answer(job.json());
-        job.lines().forEach(this::say);
+        var causes = Causes.of(master(), "cron", job.name());
+ answer(causes.addTo(job.json()));
+ job.lines(causes).forEach(this::say);
         return ExitCode.OK;
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.service.Agents;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
@@ -19,8 +20,9 @@ record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadComma
 
     @Override
     public void describe() {
-        verb.answer(workload.json());
-        verb.say((Object) workload.details());
+        var causes = workload.causes();
+ verb.answer(causes.addTo(workload.json()));
+ verb.say((Object) workload.details(causes, new Agents(workload.kind().master()).names()));
     }
 
     @Override
@@ -84,16 +86,18 @@ record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadComma
     }
 
     @Override
-    public void explain(PlacementPrinter printer, List<WaitingWork> works) {
+    public void explain(PlacementPrinter printer) {
+        verb.say(label() + ": " + workload.summary());
+        printer.causes(workload.kind().name(), id(), (ObjectNode) workload.json());
         boolean repeated = workload.list("waiting").stream()
-                .anyMatch(report -> report.at("/sentences/0").asText().equals(workload.message()));
-        verb.say(label() + ": " + (repeated ? workload.summary() : workload.progress()));
+                .anyMatch(report -> workload.message().startsWith(report.at("/sentences/0").asText("\n")));
+        printer.sentences(repeated || workload.message().isEmpty() ? List.of() : List.of(workload.message()));
         for (var report : workload.list("waiting")) {
             if (report instanceof ObjectNode json) {
                 var work = new WaitingWork(
                         workload.kind().plugin(),
                         json.put("frameworkId", workload.kind().frameworkId()));
-                verb.say("%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task")));
+                printer.sentences(List.of("%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task"))));
                 printer.placement(work, json);
             }
         }

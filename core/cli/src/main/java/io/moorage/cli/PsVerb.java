@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -21,6 +22,8 @@ import picocli.CommandLine.Option;
 
 @Command(name = "ps", description = "List apps, cron jobs, batch jobs and the workloads of plugins.")
 final class PsVerb extends AskingVerb {
+ private static final int REASONS_MAX = 10;
+
     @Option(
             names = {"-t", "--tasks"},
             description = "list the tasks of all frameworks")
@@ -64,9 +67,15 @@ final class PsVerb extends AskingVerb {
             warning.accept(failed);
         };
         var sections = adapters.values().stream().flatMap(adapter -> adapter.list(onFailure).stream());
-        return print(
-                Stream.concat(sections, Stream.of(listing(workloads))).toList(),
+        print(
+ Stream.concat(sections, Stream.of(listing(workloads))).toList(),
                 "Nothing is running. Start a service or batch job with 'moor run FILE'.");
+        var reasons = json() ? List.<String>of() : Causes.ofWorkloads(master, "", REASONS_MAX);
+        if (!reasons.isEmpty()) {
+            say("\nNot ready:");
+            reasons.forEach(line -> say("  " + line));
+        }
+        return ExitCode.OK;
     }
 
     private static KindAdapter.Listing listing(List<WorkloadReport> workloads) {

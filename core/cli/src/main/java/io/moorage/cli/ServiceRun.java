@@ -1,5 +1,6 @@
 package io.moorage.cli;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
@@ -74,7 +75,7 @@ final class ServiceRun implements Submission {
         notNow.ifPresent(reason -> verb.say(
                 never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
         current.filter(app -> app.explanation().waiting() > 0)
-                .ifPresent(app -> app.explanation().sentences().forEach(verb::say));
+                .ifPresent(app -> Causes.of(master, Services.KIND, id).before(app.explanation().sentences()).forEach(verb::say));
         warnOfIgnoredMappings();
         return json;
     }

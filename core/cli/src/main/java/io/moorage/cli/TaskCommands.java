@@ -56,8 +56,8 @@ final class TaskCommands {
         }
 
         @Override
-        public void explain(PlacementPrinter printer, List<WaitingWork> works) {
-            new AppCommands(verb, services, new App(Json.object().put("id", task.appId()))).explain(printer, works);
+        public void explain(PlacementPrinter printer) {
+            new AppCommands(verb, services, new App(Json.object().put("id", task.appId()))).explain(printer);
         }
 
         @Override

@@ -47,7 +47,7 @@ interface WorkloadCommands {
         throw unsupported("scale");
     }
 
-    default void explain(PlacementPrinter printer, List<WaitingWork> works) {
+    default void explain(PlacementPrinter printer) {
         throw unsupported("explain");
     }
 

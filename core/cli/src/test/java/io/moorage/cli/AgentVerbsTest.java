@@ -83,8 +83,8 @@ class AgentVerbsTest {
         var reactivated = terminal.run("reactivate", "A1");
 
         // then
-        assertThat(deactivated.output()).contains("Deactivated agent 'c-A0'.", "moor reactivate c-A0");
-        assertThat(reactivated.output()).contains("Reactivated agent 'c-A1'.");
+        assertThat(deactivated.output()).contains("Deactivated agent 'one'.", "moor reactivate one");
+        assertThat(reactivated.output()).contains("Reactivated agent 'two'.");
     }
 
     @Test
@@ -107,6 +107,7 @@ class AgentVerbsTest {
     @Test
     void shouldWaitUntilTheAgentIsDrained() {
         // given
+        master.answer("GET /moorage/v1/agents/c-A0", 200, AGENT.formatted(0, "one", 2, ",\"tasksWithVolumes\":[\"db\"]"));
         master.answer("POST /moorage/v1/agents/c-A0/drain", 200, "{}");
         master.answer(
                 "GET /moorage/v1/agents/c-A0",
@@ -119,7 +120,8 @@ class AgentVerbsTest {
         var result = terminal.run("drain", "one", "--grace", "1.5m");
 
         // then
-        assertThat(result.output()).contains("Draining agent 'c-A0': 2 tasks left.", "Agent 'c-A0' is drained.");
+        assertThat(result.output()).contains("Draining agent 'one': 2 tasks left.", "Agent 'one' is drained.");
+        assertThat(result.errors()).contains("cannot move to another agent: db.", "moor reactivate one");
         assertThat(master.bodies()).containsExactly("{\"markGone\":false,\"maxGracePeriodSeconds\":90.0}");
     }
 
@@ -140,7 +142,7 @@ class AgentVerbsTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
                 .contains(
-                        "Timed out waiting for agent 'c-A0' to drain.",
+                        "Timed out waiting for agent 'one' to drain.",
                         "2 tasks are still on the agent. Waiting for framework 'f' to wake up.");
     }
 
@@ -155,7 +157,7 @@ class AgentVerbsTest {
 
         // then
         assertThat(refused.exitCode()).isEqualTo(1);
-        assertThat(refused.errors()).contains("The 'gone' request for agent 'c-A0' failed.", "Cannot mark gone.");
+        assertThat(refused.errors()).contains("The 'gone' request for agent 'one' failed.", "Cannot mark gone.");
         assertThat(wrong.exitCode()).isEqualTo(2);
         assertThat(wrong.errors()).contains("Invalid value for --grace: 'soon'.");
     }

@@ -95,9 +95,10 @@ class DrainEndToEndTest {
         up.start("--agents", "2");
 
         // then
-        assertThat(drain.output()).contains("Agent '%s' is draining.".formatted(id));
+        var name = id.substring(id.lastIndexOf('-') + 1); // both agents have the same hostname
+        assertThat(drain.output()).contains("Agent '%s' is draining.".formatted(name));
         assertThat(terminal.run("drain", id, "--grace", "2s").output())
-                .contains("Agent '%s' is drained.".formatted(id));
+                .contains("Agent '%s' is drained.".formatted(name));
         up.await("the app runs on the other agent", () -> runsElsewhereThan(id));
         assertThat(agent(id).path("whyNotOffered").asText()).contains("is drained");
 

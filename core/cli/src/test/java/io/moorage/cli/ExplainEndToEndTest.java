@@ -53,7 +53,7 @@ class ExplainEndToEndTest {
         // when
         up.await(
                 "the second was offered too little",
-                () -> terminal.run("explain", "second").output().contains("closest match: "));
+                () -> terminal.run("explain", "second", "--details").output().contains("closest match: "));
         var explained = terminal.run("explain", "second").output();
 
         // then

@@ -2,6 +2,8 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +27,24 @@ class ReadingVerbsTest {
     @AfterEach
     void stop() {
         master.close();
+    }
+
+    @Test
+    void shouldFitAnExplanationOnAScreenUnlessDetailsAreRequested() {
+        var sentences = IntStream.range(0, 300)
+                .mapToObj("\"agent 'node%d' offers 1 cpus, but the task needs 2\""::formatted)
+                .collect(Collectors.joining(","));
+        master.answerNow("GET /moorage/v1/state", 200, "{}");
+        master.answerNow("GET /moorage/v1/plugins", 200, "{\"plugins\":[{\"id\":\"batch\"}]}");
+        master.answerNow(
+                "GET /moorage/v1/explain/work/batch/wide", 200, "{\"waiting\":1,\"sentences\":[%s]}".formatted(sentences));
+
+        assertThat(terminal.run("explain", "wide").output().lines())
+                .hasSizeLessThan(24)
+                .last()
+                .asString()
+                .contains("--details");
+        assertThat(terminal.run("explain", "wide", "--details").output()).contains("node299");
     }
 
     @Test

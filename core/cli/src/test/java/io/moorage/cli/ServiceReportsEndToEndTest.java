@@ -60,7 +60,7 @@ class ServiceReportsEndToEndTest {
 
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.errors())
-                .contains("not passing the health check (COMMAND test -e absent).")
+                .contains("not passing the health check (COMMAND test -e absent)")
                 .doesNotContain("test -d");
         assertThat(up.terminal().run("rm", "sick").errors()).isEmpty();
     }

@@ -147,5 +147,9 @@ class ConfinedTokenTest {
                 .contains("any role of your token")
                 .doesNotContain("pink", "blue");
         assertThat(status(ann, "GET " + path + "?role=blue")).isEqualTo(403);
+        assertThat(ann.ask("GET", "/moorage/v1/explain/roles/pink", "").body())
+                .contains("pink/web")
+                .doesNotContain("blue");
+        assertThat(status(ann, "GET /moorage/v1/explain/roles/blue")).isEqualTo(403);
     }
 }

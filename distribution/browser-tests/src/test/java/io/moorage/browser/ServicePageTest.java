@@ -25,7 +25,7 @@ class ServicePageTest extends DetailPageTest {
         up.put("/v2/apps/web", json("{'healthChecks':[{'protocol':'COMMAND','command':{'value':'false # MARKUP'}}]}"));
         visit("/services/%2Fweb");
 
-        assertThat(region("Deployment")).containsText("not passing the health check (COMMAND false # " + MARKUP);
+        assertThat(page.getByTestId("why")).containsText("not passing the health check (COMMAND false # " + MARKUP);
         assertThat(region("Deployment")).containsText("New instances 2 starting");
         assertThat(region("Deployment")).containsText("Old instances 2 running");
         page.getByLabel("Search instances").fill("old");

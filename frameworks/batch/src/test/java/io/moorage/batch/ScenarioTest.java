@@ -519,10 +519,10 @@ class ScenarioTest {
         // then
         assertThat(host.get("/big").get("why").toString())
                 .contains("1 task is waiting for an offer with enough resources.")
-                .contains("agent 'a1' offers 2 cpus, but the task needs 3.5");
+                .contains("agent 'a1.host' (a1) offers 2 cpus, but the task needs 3.5");
         assertThat(host.on(east)).hasSize(1);
         assertThat(host.get("/east").get("why").toString())
-                .contains("agent 'a1' (a1.host) does not meet constraint 'zone IS east': it has 'west'");
+                .contains("agent 'a1.host' (a1) does not meet constraint 'zone IS east': it has 'west'");
     }
 
     @Test

@@ -120,7 +120,7 @@ class ScenarioTest extends CronScenario {
                         .get("moorage.explain")
                         .get("sentences")
                         .toString())
-                .contains("The run scheduled for 2026-01-01T00:01:00Z is on agent 'a1'");
+                .contains("The run scheduled for 2026-01-01T00:01:00Z is on agent 'a1.host' (a1)");
     }
 
     @Test

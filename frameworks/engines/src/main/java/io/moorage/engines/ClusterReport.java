@@ -29,6 +29,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         var report = new Workload(cluster.id(), cluster.role()).definition(definition);
         var instances = clusters.instances(cluster.id());
         instances.forEach(task -> report.task(task.launch().component(), task.taskId(), task.agentId(), task.state()));
+        clusters.volumes().withPrefix(cluster.id() + "/").forEach(volume -> report.volumeOn(volume.agentId()));
         if (cluster.phase() != Cluster.Phase.ACTIVE) {
             return instances.isEmpty()
                     ? report.state(State.SUCCEEDED)

@@ -102,9 +102,29 @@ class AppFieldsTest {
         assertThat(results.findValuesAsText("consecutiveFailures")).containsExactly("0", "1");
         assertThat(results.findValuesAsText("lastFailureCause")).containsExactly("status 500");
         assertThat(results.findValuesAsText("firstSuccess")).containsOnly("1970-01-01T00:00:00.000Z");
-        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).contains("health check (HTTP /bad).");
+        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).contains("health check (HTTP /bad): status 500.");
         host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
         assertThat(host.get("/v2/tasks").findValuesAsText("alive")).containsExactly("true", "true");
+    }
+
+    @Test
+    void shouldQuoteAnExitOnlyUntilItsReplacementWorks() {
+        var task = launch("'healthChecks':[{'path':'/'}]");
+        host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(false), Optional.empty());
+        host.update(task.taskId(), TaskState.TASK_KILLED, Optional.of(false), Optional.empty());
+        host.settle(2);
+        assertThat(host.get("/v2/status/web").path("sentences").toString())
+                .contains("was killed after failing its health check");
+
+        var next = host.live("web").getFirst().info().taskId();
+        host.update(next, TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
+        host.update(next, TaskState.TASK_UNREACHABLE, Optional.empty(), Optional.empty());
+
+        var status = host.get("/v2/status/web");
+        assertThat(status.path("sentences").toString())
+                .contains("is unreachable", "moor mark-gone")
+                .doesNotContain("was killed");
+        assertThat(status.at("/lastExits/0/failedHealthCheck").asBoolean()).isTrue();
     }
 
     @Test

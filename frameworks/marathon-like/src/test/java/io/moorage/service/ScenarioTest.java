@@ -168,7 +168,7 @@ class ScenarioTest {
         // then
         assertThat(ids("/web")).isEqualTo(before);
         assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString())
-                .contains("agent 'a1' is scheduled for maintenance");
+                .contains("agent 'a1.host' (a1) is scheduled for maintenance");
         // when
         host.cancelMaintenance(a1);
         host.settle(10);
@@ -245,7 +245,7 @@ class ScenarioTest {
         // then
         var explained =
                 host.get("/v2/apps/big?embed=moorage.explain").get("app").get("moorage.explain");
-        assertThat(explained.get("sentences").toString()).contains("agent 'a1' offers 2 cpus, but the task needs 3.5");
+        assertThat(explained.get("sentences").toString()).contains("agent 'a1.host' (a1) offers 2 cpus, but the task needs 3.5");
         assertThat(explained.at("/agents/0/reason").asText()).isEqualTo("InsufficientCpus");
         var summary = host.get("/v2/queue").at("/queue/0/processedOffersSummary");
         assertThat(summary.get("unusedOffersCount").asInt()).isEqualTo(1);
@@ -609,7 +609,7 @@ class ScenarioTest {
         // then
         assertThat(host.live("one").get(0).info().command().environment()).containsEntry("PORT0", "31005");
         assertThat(host.get("/v2/apps/two?embed=moorage.explain").toString())
-                .contains("agent 'a1' does not offer port 80");
+                .contains("agent 'a1.host' (a1) does not offer port 80");
     }
 
     @Test

@@ -92,7 +92,7 @@ class ResidentWorldsTest {
         send("DELETE", DB + "/tasks", "");
         assertThat(usedVolumes()).hasSize(1);
         assertThat(cluster.get(DB + "?embed=moorage.explain").body())
-                .contains("are on agent '%s'".formatted(lost.id().value()));
+                .contains("are on agent '%s'".formatted(lost.name()));
 
         send("DELETE", DB + "/tasks?wipe=true&host=" + lost.name(), "");
         lost.comeBack();

@@ -1,5 +1,6 @@
 package io.moorage.cli.batch;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
@@ -97,9 +98,9 @@ public record Job(JsonNode json) {
     }
 
     /** All that there is to say of it. */
-    public List<String> lines() {
+    public List<String> lines(Causes causes) {
         var lines = new ArrayList<>(List.of("%s: %s".formatted(id(), state()), "  " + progress()));
-        why().forEach(why -> lines.add("  " + why));
+        (over() ? why() : causes.before(why())).forEach(why -> lines.add("  " + why));
         if (!steps().isEmpty()) {
             lines.addAll(table("STEP", steps()).toString().lines().toList());
         }

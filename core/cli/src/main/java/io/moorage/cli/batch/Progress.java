@@ -1,5 +1,6 @@
 package io.moorage.cli.batch;
 
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.text.Words;
@@ -23,7 +24,8 @@ public final class Progress {
     private final Batches batches;
     private final Consumer<String> say;
     private String said = "";
-    private long saidAt;
+    private String waitingSaid = "";
+ private long saidAt;
 
     public Progress(Batches batches, Consumer<String> say) {
         this.batches = batches;
@@ -54,9 +56,25 @@ public final class Progress {
                 throw stuck(job, patience);
             }
             tell(job, now, now - began > FIRST_MINUTE.toNanos() ? SAY_LATER : SAY_EVERY);
-            LockSupport.parkNanos(pause.toNanos());
+            if (job.live() == 0 && now - idleSince > LOOK_AT_LEAST.toNanos()) {
+ tellWhyItWaits(job);
+ }
+ LockSupport.parkNanos(pause.toNanos());
             var longer = pause.multipliedBy(3).dividedBy(2);
             pause = longer.compareTo(LOOK_AT_LEAST) < 0 ? longer : LOOK_AT_LEAST;
+        }
+    }
+
+    private Causes causes(Job job) {
+        return Causes.of(batches.master(), "batch", job.id());
+    }
+
+    private void tellWhyItWaits(Job job) {
+        var causes = causes(job);
+        var text = causes.blocked() ? String.join("\n  ", causes.lines()) : "";
+        if (!text.isEmpty() && !text.equals(waitingSaid)) {
+            say.accept("  waiting: " + text);
+            waitingSaid = text;
         }
     }
 
@@ -69,10 +87,11 @@ public final class Progress {
         }
     }
 
-    private static FailedException stuck(Job job, Duration patience) {
+    private FailedException stuck(Job job, Duration patience) {
         return FailedException.refused(
                 "'%s' is not making progress: %s.".formatted(job.id(), job.progress()),
-                "No tasks have been active for %s. %s".formatted(Words.duration(patience), String.join(" ", job.why())),
+                "%s No tasks have been active for %s."
+                        .formatted(String.join(" ", causes(job).before(job.why())), Words.duration(patience)).strip(),
                 "The job stays queued and will continue when possible. Check it with 'moor batch status %s', or remove it with 'moor batch cancel %s'."
                         .formatted(job.id(), job.id()));
     }

@@ -1,5 +1,6 @@
 package io.moorage.cli.cron;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import java.util.ArrayList;
@@ -62,10 +63,10 @@ public record Job(JsonNode json) {
     }
 
     /** All that there is to say of it. */
-    public List<String> lines() {
+    public List<String> lines(Causes causes) {
         var lines = new ArrayList<String>();
         lines.add(name());
-        sentences().forEach(sentence -> lines.add("  " + sentence));
+        causes.before(sentences()).forEach(sentence -> lines.add("  " + sentence));
         if (!nextSlots().isEmpty()) {
             lines.add("Next: " + String.join(", ", nextSlots()));
         }

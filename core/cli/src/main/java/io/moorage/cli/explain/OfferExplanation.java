@@ -12,10 +12,19 @@ import java.util.stream.Collectors;
 public record OfferExplanation(JsonNode json) {
     private static final int LATELY_SHOWN_MAX = 5;
 
-    /** As people read it, a paragraph for each framework and role. */
+    /** Returns a paragraph for each framework and role. */
     public List<String> lines() {
+        return lines(true);
+    }
+
+    /** Like {@link #lines}, with one agent per rule, and without shares and recent decisions. */
+    public List<String> summary() {
+        return lines(false);
+    }
+
+    private List<String> lines(boolean details) {
         var lines = new ArrayList<String>();
-        Json.elements(json.path("claimants")).forEach(claimant -> add(lines, claimant));
+        Json.elements(json.path("claimants")).forEach(claimant -> add(lines, claimant, details));
         var nobody = json.path("nobody");
         if (nobody.isObject()) {
             lines.add(nobody.path("sentence").asText());
@@ -28,8 +37,8 @@ public record OfferExplanation(JsonNode json) {
         return lines;
     }
 
-    private static void add(List<String> lines, JsonNode claimant) {
-        lines.add("Framework '%s' in role '%s': share %s, weight %s, %s of %s ahead of it, %s outstanding"
+    private static String heading(JsonNode claimant) {
+        return "Framework '%s' in role '%s': share %s, weight %s, %s of %s ahead of it, %s outstanding"
                 .formatted(
                         claimant.path("frameworkId").asText(),
                         claimant.path("role").asText(),
@@ -37,7 +46,17 @@ public record OfferExplanation(JsonNode json) {
                         Words.number(claimant.path("weight").asDouble()),
                         claimant.path("before").asInt(),
                         claimant.path("wanting").asInt(),
-                        Words.count(claimant.path("outstanding").asInt(), "offer")));
+                        Words.count(claimant.path("outstanding").asInt(), "offer"));
+    }
+
+    private static void add(List<String> lines, JsonNode claimant, boolean details) {
+        lines.add(
+                details
+                        ? heading(claimant)
+                        : "Framework '%s' in role '%s':"
+                                .formatted(
+                                        claimant.path("frameworkId").asText(),
+                                        claimant.path("role").asText()));
         quotas(lines, claimant);
         var starved = claimant.path("starved");
         if (starved.isObject()) {
@@ -51,14 +70,14 @@ public record OfferExplanation(JsonNode json) {
         var offered = claimant.path("offered");
         if (offered.path("count").asInt() > 0) {
             lines.add("  offered next: " + of(offered, claimant));
-            examples(lines, offered);
+            examples(lines, offered, details);
         }
         Json.elements(claimant.path("refusals")).forEach(refusal -> {
             lines.add("  %s: %s".formatted(refusal.path("rule").asText(), of(refusal, claimant)));
-            examples(lines, refusal);
+            examples(lines, refusal, details);
         });
         var lately = Json.elements(claimant.path("lately"));
-        lately.subList(Math.max(0, lately.size() - LATELY_SHOWN_MAX), lately.size())
+        lately.subList(Math.max(0, lately.size() - (details ? LATELY_SHOWN_MAX : 0)), lately.size())
                 .forEach(decision -> lines.add("  %s  %s: %s"
                         .formatted(
                                 decision.path("at").asText(),
@@ -86,8 +105,8 @@ public record OfferExplanation(JsonNode json) {
                                 Words.count(claimant.path("agents").asInt(), "agent"));
     }
 
-    private static void examples(List<String> lines, JsonNode answers) {
-        Json.elements(answers.path("examples")).forEach(example -> {
+    private static void examples(List<String> lines, JsonNode answers, boolean details) {
+ answers.path("examples").valueStream().limit(details ? Long.MAX_VALUE : 1).forEach(example -> {
             lines.add("    " + example.path("sentence").asText());
             Json.elements(example.path("advice"))
                     .forEach(advice ->

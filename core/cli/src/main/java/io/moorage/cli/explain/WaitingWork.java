@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** What waits under one id in one plugin, and which of its deciders said no. */
 public record WaitingWork(String plugin, JsonNode json) {
+    /** The start of the line about the agent that came closest to matching. */
+    public static final String CLOSEST = "closest match: ";
+
     public int waiting() {
         return json.path("waiting").asInt();
     }
@@ -64,7 +67,7 @@ public record WaitingWork(String plugin, JsonNode json) {
                                 Words.count(decider.path("offers").asInt(), "offer"),
                                 decider.path("reason").asText().toLowerCase(Locale.ROOT))));
         if (json.has("nearestMiss")) {
-            lines.add("closest match: "
+            lines.add(CLOSEST
                     + json.path("nearestMiss").path("sentence").asText());
         }
         return lines;

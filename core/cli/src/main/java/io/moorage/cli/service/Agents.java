@@ -1,5 +1,7 @@
 package io.moorage.cli.service;
 
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
@@ -63,6 +65,18 @@ public final class Agents {
                 .toList();
     }
 
+    /** Returns a function from an agent's ID to the shortest name that selects it: its hostname, or the end of its ID. */
+    public UnaryOperator<String> names() {
+        var agents = Json.elements(master.get(ROOT + PARTIAL).json().path("agents"));
+        return id -> agents.stream()
+                .filter(agent -> agent.path("id").asText().equals(id))
+                .flatMap(agent -> Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1)))
+                .filter(name -> !name.isEmpty()
+                        && agents.stream().filter(agent -> isMeant(agent, name)).count() == 1)
+                .findFirst()
+                .orElse(id);
+    }
+
     private static boolean isMeant(JsonNode agent, String said) {
         var id = agent.path("id").asText();
         return id.equals(said)
@@ -74,7 +88,7 @@ public final class Agents {
     public Answer decide(String id, String verb, Optional<JsonNode> body) {
         return master.post(ROOT + MasterClient.path(id, verb), body)
                 .orFail(
-                        "The '%s' request for agent '%s' failed.".formatted(verb, id),
+                        "The '%s' request for agent '%s' failed.".formatted(verb, names().apply(id)),
                         "Check the agent's status with 'moor agents'.");
     }
 }

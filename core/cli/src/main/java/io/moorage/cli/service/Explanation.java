@@ -1,5 +1,7 @@
 package io.moorage.cli.service;
 
+import io.moorage.cli.explain.Causes;
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.text.Words;
@@ -34,7 +36,10 @@ public record Explanation(JsonNode json) {
 
         /** "exit code 1", "signal 9", "out of memory". */
         public String how() {
-            JsonNode exit = json.path("exit");
+            if (failedHealthCheck()) {
+ return "failed health check";
+ }
+ JsonNode exit = json.path("exit");
             if (exit.has("code")) {
                 return "exit code " + exit.path("code").asInt();
             }
@@ -46,7 +51,15 @@ public record Explanation(JsonNode json) {
                     : json.path("state").asText("unknown");
         }
 
+        public boolean failedHealthCheck() {
+            return json.path("failedHealthCheck").asBoolean();
+        }
+
         public String sentence() {
+            if (failedHealthCheck()) {
+                return "%s on %s was %s"
+                        .formatted(Task.name(taskId()), host(), message().replaceFirst("^K", "k"));
+            }
             return "%s on %s exited: %s%s"
                     .formatted(Task.name(taskId()), host(), how(), message().isEmpty() ? "." : ". " + message());
         }
@@ -66,18 +79,18 @@ public record Explanation(JsonNode json) {
                 .toList();
     }
 
+    /** Returns the sentences without those on exits and checks if the causes, which may be newer, report them. */
+    public List<String> sentencesBeside(Causes causes) {
+        var reported = new ArrayList<>(failingChecks());
+        exits().forEach(exit -> reported.add(exit.json().path("sentence").asText()));
+        return sentences().stream()
+                .filter(sentence -> causes.all().isEmpty() || !reported.contains(sentence))
+                .toList();
+    }
+
     /** The newest first. */
     public List<Exit> exits() {
         return Json.elements(json.path("lastExits")).stream().map(Exit::new).toList();
-    }
-
-    /** What the agents said no to, with amounts, each once. */
-    public List<String> refusals() {
-        return Json.elements(json.path("agents")).stream()
-                .map(agent -> agent.path("sentence").asText(""))
-                .filter(sentence -> !sentence.isEmpty())
-                .distinct()
-                .toList();
     }
 
     public Optional<AppDeployment> deployment() {

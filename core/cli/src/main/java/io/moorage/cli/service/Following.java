@@ -1,5 +1,6 @@
 package io.moorage.cli.service;
 
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -26,7 +27,8 @@ public final class Following implements AutoCloseable {
     private static final int EXITS_MAX = 3;
 
     private static final Duration LOOK_AT_LEAST = Duration.ofSeconds(1);
-    /** Many events come at once; one look serves all of them. */
+    private static final Duration SLOW = Duration.ofSeconds(5);
+ /** Many events come at once; one look serves all of them. */
     private static final Duration GATHER = Duration.ofMillis(5);
 
     private final Services services;
@@ -34,7 +36,7 @@ public final class Following implements AutoCloseable {
     private final Consumer<String> say;
     private final Map<String, String> told = new HashMap<>();
     private final Set<String> exitsBefore = new HashSet<>();
-    private Instant waitingSaidAt = Instant.MIN;
+    private long explainedAtNanos = System.nanoTime();
     private String waitingSaid = "";
     private int exitsSeen;
     private List<String> failingChecks = List.of();
@@ -91,7 +93,8 @@ public final class Following implements AutoCloseable {
             if (tell(app)) {
                 changedAt = System.nanoTime();
             }
-            deployed = deployed.isEmpty() ? app.version() : deployed;
+            tellWhyItWaits(app, System.nanoTime() - changedAt > SLOW.toNanos());
+ deployed = deployed.isEmpty() ? app.version() : deployed;
             checkDeployment(app, deployed);
             // 'moor run' follows the other apps next, and reports their failures under their own IDs.
             boolean settled = app.settled() || (!version.isEmpty() && app.ownStepDone());
@@ -127,7 +130,11 @@ public final class Following implements AutoCloseable {
                 .isPresent()) {
             throw FailedException.refused(
                     "The deployment of '%s' failed.".formatted(app.id()),
-                    failure.orElse("Another app in it missed its deadline; see 'moor deployments'."),
+                    Optional.of(causes(app))
+                            .filter(Causes::external)
+                            .map(known -> String.join(" ", known.lines()))
+                            .or(() -> failure)
+                            .orElse("Another app in it missed its deadline; see 'moor deployments'."),
                     rollback(app).orElse("Fix the definition and run it again.")
                             + " To retry, run 'moor resume %s'.".formatted(app.id()));
         }
@@ -177,22 +184,27 @@ public final class Following implements AutoCloseable {
         if (app.unhealthy() > 0) {
             failingChecks = app.explanation().failingChecks();
         }
-        tellWhyItWaits(app);
         return news;
     }
 
-    private void tellWhyItWaits(App app) {
-        List<String> refusals = app.explanation().refusals();
-        String text = String.join("\n  ", refusals);
-        Instant now = Instant.now();
-        if (app.explanation().waiting() > 0
-                && !text.isEmpty()
-                && !text.equals(waitingSaid)
-                && Duration.between(waitingSaidAt, now).compareTo(LOOK_AT_LEAST) > 0) {
+    private void tellWhyItWaits(App app, boolean slow) {
+        long now = System.nanoTime();
+        if (app.settled() || now - explainedAtNanos < LOOK_AT_LEAST.toNanos()) {
+            return;
+        }
+        explainedAtNanos = now;
+        var causes = causes(app);
+        // Exits are printed as they happen, and a check that has no result yet is worth a line only after a while.
+        boolean useful = causes.blocked() || (exitsSeen == 0 && (slow || app.unhealthy() > 0));
+        String text = useful ? String.join("\n  ", causes.lines()) : "";
+        if (!text.isEmpty() && !text.equals(waitingSaid)) {
             say.accept("  waiting: " + text);
             waitingSaid = text;
-            waitingSaidAt = now;
         }
+    }
+
+    private Causes causes(App app) {
+        return Causes.of(services.master(), Services.KIND, app.id());
     }
 
     private static String stage(Task task) {
@@ -202,23 +214,27 @@ public final class Following implements AutoCloseable {
     }
 
     private FailedException keepsFailing(App app) {
+        boolean unhealthy = app.explanation().exits().getFirst().failedHealthCheck();
         return FailedException.refused(
                 "'%s' keeps failing.".formatted(app.id()),
                 Stream.concat(
-                                app.explanation().exits().stream().limit(1).map(Explanation.Exit::sentence),
+                                app.explanation().exits().stream().limit(1).map(exit -> exit.sentence().replaceFirst("\\.?$", ".")),
                                 failingChecks.stream())
                         .collect(Collectors.joining(" ")),
-                "Read the output with 'moor logs %s --stderr' and see the next retry with 'moor describe %s'. "
-                                .formatted(app.id(), app.id())
+                (unhealthy
+                                        ? "Check the health check's path, port and grace period, and read the output with 'moor logs %1$s'. "
+                                        : "Read the output with 'moor logs %1$s --stderr' and see the next retry with 'moor describe %1$s'. ")
+                                .formatted(app.id())
                         + rollback(app)
                                 .orElseGet(() -> "Retries continue until you run 'moor rm %s'.".formatted(app.id())));
     }
 
     private FailedException stuck(App app, Duration patience) {
-        List<String> sentences = app.explanation().sentences();
+        var causes = causes(app);
+ List<String> sentences = causes.before(app.explanation().sentencesBeside(causes));
         return FailedException.refused(
                 "Timed out waiting for '%s': %d of %d running.".formatted(app.id(), app.running(), app.instances()),
-                "No progress for %s. ".formatted(Words.duration(patience)) + String.join(" ", sentences),
+                String.join(" ", sentences) + " No progress for %s.".formatted(Words.duration(patience)),
                 rollback(app)
                         .orElseGet(() ->
                                 "The app will start when possible. Run 'moor explain %s' to see why it is waiting, or 'moor rm %s' to remove it."

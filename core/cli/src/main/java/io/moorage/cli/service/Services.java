@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** The service framework's routes. */
 public final class Services {
+    /** The workload kind of apps, which is also the ID of their plugin. */
+    public static final String KIND = "service";
+
     private static final String APPS = "/v2/apps";
     private static final String EMBED = "embed=moorage.explain";
 

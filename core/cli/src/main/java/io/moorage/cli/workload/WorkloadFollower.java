@@ -1,5 +1,6 @@
 package io.moorage.cli.workload;
 
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
@@ -22,7 +23,9 @@ public record WorkloadFollower(
         KindClient kind, Duration timeout, Consumer<String> print, Function<JsonNode, List<String>> errorLines) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    public WorkloadReport await(String id) throws InterruptedException {
+    private static final Duration EXPLAIN_INTERVAL = Duration.ofSeconds(1);
+
+ public WorkloadReport await(String id) throws InterruptedException {
         var reference = kind.reference(id);
         var workload =
                 poll(id, Set.of("ready", "succeeded", "failed")::contains).orElseGet(() -> kind.get(id));
@@ -55,21 +58,33 @@ public record WorkloadFollower(
         var outage = new Outage(kind.master(), timeout, print);
         var reference = kind.reference(id);
         var printed = "";
-        long progressAt = System.nanoTime();
+        var progress = "";
+ var causes = Causes.NONE;
+ long progressAt = System.nanoTime();
+ long explainedAt = progressAt;
         while (true) {
             var found = outage.bridge(() -> kind.find(id));
             if (found.isEmpty() || isFinal.test(found.get().state())) {
                 return found;
             }
             var workload = found.get();
-            if (!workload.progress().equals(printed)) {
-                printed = workload.progress();
-                print.accept("  " + printed);
+            boolean changed = !workload.progress().equals(progress);
+            if (changed || System.nanoTime() - explainedAt > EXPLAIN_INTERVAL.toNanos()) {
+                causes = workload.causes();
+                explainedAt = System.nanoTime();
+            }
+            var line = causes.blocked() ? workload.progress(causes) : workload.progress();
+            if (!line.equals(printed)) {
+                printed = line;
+                print.accept("  " + line);
+            }
+            if (changed) {
+                progress = workload.progress();
                 progressAt = System.nanoTime();
             } else if (!workload.state().equals("running") && System.nanoTime() - progressAt > timeout.toNanos()) {
                 throw FailedException.refused(
                         "Timed out waiting for '%s'.".formatted(reference),
-                        "No progress for %s: %s".formatted(Words.duration(timeout), printed),
+                        "No progress for %s: %s".formatted(Words.duration(timeout), workload.progress(causes)),
                         "Run 'moor explain %s' to see why it is waiting, or 'moor rm %s' to remove it."
                                 .formatted(reference, reference));
             }

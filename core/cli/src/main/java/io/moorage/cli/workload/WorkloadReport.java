@@ -1,5 +1,7 @@
 package io.moorage.cli.workload;
 
+import java.util.function.UnaryOperator;
+import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.text.Table;
@@ -41,6 +43,17 @@ public record WorkloadReport(KindClient kind, JsonNode json) {
         return summary() + (message().isEmpty() ? "" : ": " + message());
     }
 
+    public Causes causes() {
+        return Causes.of(kind.master(), kind.name(), id());
+    }
+
+    /** Returns the summary and the causes, or the message if there are none. */
+    public String progress(Causes causes) {
+        return causes.all().isEmpty()
+                ? progress()
+                : summary() + ": " + String.join(" ", causes.before(List.of(message())));
+    }
+
     /** Returns one line for each endpoint and hint. */
     public List<String> usage() {
         return Stream.concat(pairs("endpoints", "name", "address"), pairs("hints", "title", "command"))
@@ -48,9 +61,9 @@ public record WorkloadReport(KindClient kind, JsonNode json) {
     }
 
     /** Returns the output of {@code moor describe}. */
-    public String details() {
+    public String details(Causes causes, UnaryOperator<String> agentName) {
         var text = new StringBuilder("%s: %s\n  role: %s\n"
-                .formatted(reference(), progress(), json.path("role").asText()));
+                .formatted(reference(), progress(causes), json.path("role").asText()));
         usage().forEach(line -> text.append(line).append('\n'));
         var tasks = new Table("TASK", "COMPONENT", "STATE", "AGENT");
         for (var task : list("tasks")) {
@@ -58,7 +71,7 @@ public record WorkloadReport(KindClient kind, JsonNode json) {
                     task.path("id").asText(),
                     task.path("component").asText(),
                     task.path("state").asText().replace("TASK_", "").toLowerCase(Locale.ROOT),
-                    task.path("agentId").asText());
+                    agentName.apply(task.path("agentId").asText()));
         }
         return text + (tasks.isEmpty() ? "" : "\n" + tasks);
     }

@@ -200,7 +200,8 @@ final class AgentRoutes {
         var row = new AgentRow(new Viewer(state, sight), agent);
         return json(state, agent, live, sight.maintenance())
                 .mergeIn(new JsonObject(row.toJson().toString()))
-                .put("executors", live.map(StateJson::executors).orElseGet(JsonArray::new));
+                .put("executors", live.map(StateJson::executors).orElseGet(JsonArray::new))
+                .put("tasksWithVolumes", live.map(DrainJson::tasksWithVolumes).orElseGet(JsonArray::new));
     }
 
     private static JsonObject json(

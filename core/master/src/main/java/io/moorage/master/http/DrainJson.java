@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import io.vertx.core.json.JsonArray;
 import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
@@ -26,6 +27,15 @@ final class DrainJson {
                 .flatMap(DrainJson::waitsFor)
                 .ifPresent(sentence -> json.put("waitsFor", sentence));
         return json;
+    }
+
+    /** Lists the tasks that a drain stops but cannot move, because they use a persistent volume on the agent. */
+    static JsonArray tasksWithVolumes(LiveAgent agent) {
+        return new JsonArray(agent.tasks().values().stream()
+                .filter(task -> !task.latest().terminal() && agent.usesVolume(task))
+                .map(task -> task.key().taskId().value())
+                .sorted()
+                .toList());
     }
 
     /** Tasks that run still, and once none does, frameworks that have not heard of an end. */

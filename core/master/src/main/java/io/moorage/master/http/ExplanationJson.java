@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import io.moorage.master.explain.AgentNames;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
@@ -20,6 +21,23 @@ import java.util.function.Function;
 /** An explanation as readers of the API get it. Amounts are in units, mem and disk in MiB. */
 final class ExplanationJson {
     private ExplanationJson() {}
+
+    static JsonObject of(Explanation explanation, AgentNames names) {
+        var json = of(explanation);
+        nameAgents(json, names);
+        return json;
+    }
+
+    private static void nameAgents(Object value, AgentNames names) {
+        if (value instanceof JsonArray array) {
+            array.forEach(item -> nameAgents(item, names));
+        } else if (value instanceof JsonObject object) {
+            if (object.getValue("sentence") instanceof String sentence) {
+                object.put("sentence", names.rewrite(sentence));
+            }
+            object.forEach(field -> nameAgents(field.getValue(), names));
+        }
+    }
 
     static JsonObject of(Explanation explanation) {
         return new JsonObject()

@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
@@ -55,6 +56,7 @@ public final class ListRoutes {
         mount(router, "/lists/problems", lists::problems);
         mount(router, "/lists/changes", lists::changes);
         get(router, "/tasks/:frameworkId/:taskId", this::task);
+        get(router, "/explain/workloads/:kind/*", this::explain);
     }
 
     private void mount(Router router, String path, Function<Lists.Read, Future<ObjectNode>> document) {
@@ -93,6 +95,18 @@ public final class ListRoutes {
                 Answers.later(context, "Cannot find the task yet: some agents have not re-registered.");
             }
         });
+    }
+
+    private void explain(RoutingContext context, Lists.Read read) {
+        var kind = context.pathParam("kind");
+        var id = Objects.requireNonNullElse(context.pathParam("*"), "");
+        lists.explanation(read, kind, id)
+                .onFailure(failure -> Answers.later(
+                        context, "Cannot explain '%.200s': its plugin is not responding.".formatted(id)))
+                .onSuccess(found -> found.ifPresentOrElse(
+                        json -> send(context, json),
+                        () -> Answers.refuse(
+                                context, 404, "No workload of kind '%.200s' has the ID '%.200s'.".formatted(kind, id))));
     }
 
     private static void send(RoutingContext context, ObjectNode json) {

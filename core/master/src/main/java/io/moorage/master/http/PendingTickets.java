@@ -1,5 +1,6 @@
 package io.moorage.master.http;
 
+import io.moorage.master.explain.AgentNames;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.RefusalCode;
@@ -141,7 +142,7 @@ public final class PendingTickets {
         take(ticket, request -> {
             var state = loop.published().state();
             var sight = authority.sight(Caller.of(request));
-            vertx.executeBlocking(() -> Redaction.of(ExplanationJson.of(explanation), state, sight), false)
+            vertx.executeBlocking(() -> Redaction.of(ExplanationJson.of(explanation, new AgentNames(state)), state, sight), false)
                     .onSuccess(json -> Answers.json(request, 200, json))
                     .onFailure(request::fail);
         });

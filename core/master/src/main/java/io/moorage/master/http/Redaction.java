@@ -43,6 +43,9 @@ final class Redaction {
             } else if (!sight.framework(framework.info())) {
                 hidden.add(framework.id().value());
                 hidden.add(framework.info().name());
+                if (!framework.info().roles().stream().allMatch(sight::owns)) {
+                    shared.add(framework.id().value());
+                }
             }
         }
         state.agents().stream()

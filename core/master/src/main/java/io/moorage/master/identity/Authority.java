@@ -351,8 +351,10 @@ public final class Authority {
                 framework(of.frameworkId()).map(sight::framework).orElse(true)
                         || (shares(sight, of.frameworkId())
                                 && of.role().map(sight::owns).orElse(of.within().equals(caller.roles())));
-            // It tells of everybody in the role.
-            case Subject.OfRole of -> sight == Sight.ALL;
+            // It describes every framework in the role, so the role must be the caller's own.
+            case Subject.OfRole of ->
+                sight == Sight.ALL
+                        || (caller.confined() && sight.owns(of.role()) && sight.role(of.role()) && sight.quota(of.role()));
         };
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
@@ -28,6 +29,15 @@ record KindReader(String kind, Function<Request, Response> plugin) {
             addRows(get(Map.of("view", List.of("rows"), "id", some)), rows);
         }
         return rows;
+    }
+
+    /** Reads one row. A plugin may add a leading slash to the ID. */
+    Optional<WorkloadRow> read(String id) throws IOException {
+        var rows = new ArrayList<WorkloadRow>();
+        addRows(get(Map.of("view", List.of("rows"), "id", List.of(id))), rows);
+        return rows.stream()
+                .filter(row -> row.id().equals(id) || row.id().equals("/" + id))
+                .findFirst();
     }
 
     private void addRows(JsonNode body, List<WorkloadRow> rows) {

@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.state.ClusterState;
@@ -91,15 +92,23 @@ public final class Lists {
     public Future<ObjectNode> workloads(Read read) {
         var query = WorkloadRow.LIST.parse(read.parameters);
         return render(readWorkloads(read), found -> {
-            var page = query.page(found.rows(), WorkloadRow::json);
+            var explainer = explainer(read);
+            var page = query.page(found.rows(), row -> explainer.explained(row).json());
             found.unavailable().forEach(page.putArray("unavailable")::add);
             return page;
         });
     }
 
+    /** Returns empty if the workload is unknown or hidden from the caller. Fails if its plugin does not respond. */
+    public Future<Optional<ObjectNode>> explanation(Read read, String kind, String id) {
+        return sources.workloads
+                .find(read.caller, kind, id)
+                .compose(found -> vertx.executeBlocking(() -> found.map(explainer(read)::toJson), false));
+    }
+
     public Future<ObjectNode> problems(Read read) {
         var query = Problem.LIST.parse(read.parameters);
-        return render(readWorkloads(read), found -> query.page(findProblems(read, found), Problem::toJson));
+        return render(readWorkloads(read), found -> query.page(findProblems(read, found, explainer(read)::explained), Problem::toJson));
     }
 
     public Future<ObjectNode> changes(Read read) {
@@ -118,7 +127,7 @@ public final class Lists {
                 .compose(all -> render(
                         workloads,
                         found -> ClusterSummary.of(
-                                read.viewer, all, found.rows(), findProblems(read, found), Instant.now())));
+                                read.viewer, all, found.rows(), findProblems(read, found, row -> row), Instant.now())));
     }
 
     /** Reads only the requested kinds, so that a slow plugin does not delay the lists of others. */
@@ -129,7 +138,11 @@ public final class Lists {
                 kind -> kinds.isEmpty() || List.of(kinds.split(",", -1)).contains(kind));
     }
 
-    private List<Problem> findProblems(Read read, WorkloadIndex.Result workloads) {
+    private RowExplainer explainer(Read read) {
+        return new RowExplainer(read.viewer, taskSource(read.viewer.state()));
+    }
+
+    private List<Problem> findProblems(Read read, WorkloadIndex.Result workloads, UnaryOperator<WorkloadRow> explain) {
         var plugins = sources.plugins.list().stream()
                 .filter(plugin -> sources.authority.seesPlugin(read.caller, plugin.id()))
                 .toList();
@@ -137,7 +150,7 @@ public final class Lists {
                 .masters(sources.masters.get())
                 .plugins(plugins)
                 .cluster(read.viewer)
-                .workloads(workloads, Instant.now())
+                .workloads(workloads, explain, Instant.now())
                 .problems();
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.lists;
 
+import java.util.function.UnaryOperator;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
@@ -150,7 +151,7 @@ final class ProblemFinder {
                         .orElse("Its scheduler has not reconnected.")));
     }
 
-    ProblemFinder workloads(WorkloadIndex.Result workloads, Instant now) {
+    ProblemFinder workloads(WorkloadIndex.Result workloads, UnaryOperator<WorkloadRow> explain, Instant now) {
         if (!workloads.unavailable().isEmpty()) {
             problems.add(new Problem(
                     false,
@@ -170,7 +171,7 @@ final class ProblemFinder {
                 boolean critical =
                         row.status().equals("crashing") || row.status().equals("stuck");
                 problems.add(new Problem(
-                        critical, row.status(), row.subject(), row.title() + title, row.message(), failedAt));
+                        critical, row.status(), row.subject(), row.title() + title, explain.apply(row).message(), failedAt));
             }
         }
         return this;

@@ -148,6 +148,12 @@ final class TaskSource {
                 TaskRow.latest(task).map(TaskStatus::timestamp).orElse(null));
     }
 
+    /** Returns the kind and the ID of a task's workload. */
+    List<String> kindAndWorkload(LiveTask task) {
+        var owner = owners.getOrDefault(task.key().frameworkId(), new Owner("", "", ""));
+        return List.of(kind(owner, task.info()), workload(owner, task.info()));
+    }
+
     private static String kind(Owner owner, TaskInfo task) {
         if (owner.plugin.equals("service")) {
             return task.group().isEmpty() ? "service" : "pod";

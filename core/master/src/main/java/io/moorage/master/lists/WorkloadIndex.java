@@ -1,5 +1,7 @@
 package io.moorage.master.lists;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -57,16 +59,28 @@ public final class WorkloadIndex {
 
     Future<Result> read(Caller caller, Predicate<String> kinds) {
         var reads = new TreeMap<String, Future<List<WorkloadRow>>>();
-        plugins.listings().stream()
-                .filter(plugin -> authority.mayUse(caller, plugin.id(), true))
-                .flatMap(plugin -> plugin.description().kinds().stream().filter(kind -> serves(plugin.id(), kind)))
-                .filter(kinds)
+        kinds(caller).filter(kinds)
                 .forEach(kind -> reads.put(
                         kind,
                         byKind.computeIfAbsent(kind, this::newCache).get().timeout(WAIT_SECONDS, TimeUnit.SECONDS)));
         return Future.join(List.copyOf(reads.values()))
                 .otherwiseEmpty()
                 .map(done -> collect(authority.requester(caller), reads));
+    }
+
+    /** Reads one workload from its plugin, bypassing the cache. Returns empty if it is unknown or hidden. */
+    Future<Optional<WorkloadRow>> find(Caller caller, String kind, String id) {
+        if (kinds(caller).noneMatch(kind::equals)) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return vertx.executeBlocking(
+                () -> reader(kind).read(id).filter(row -> authority.requester(caller).owns(row.role())), false);
+    }
+
+    private Stream<String> kinds(Caller caller) {
+        return plugins.listings().stream()
+                .filter(plugin -> authority.mayUse(caller, plugin.id(), true))
+                .flatMap(plugin -> plugin.description().kinds().stream().filter(kind -> serves(plugin.id(), kind)));
     }
 
     /** A plugin may declare a kind whose path another plugin has claimed. */
@@ -89,11 +103,14 @@ public final class WorkloadIndex {
         return result;
     }
 
-    private SnapshotCache<List<WorkloadRow>> newCache(String kind) {
-        var reader = new KindReader(
+    private KindReader reader(String kind) {
+        return new KindReader(
                 kind,
                 request -> send.apply(plugins.answerer(request.path()).orElseThrow(), request)
                         .join());
-        return new SnapshotCache<>(vertx, reader::read, rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
+        }
+
+    private SnapshotCache<List<WorkloadRow>> newCache(String kind) {
+        return new SnapshotCache<>(vertx, reader(kind)::read, rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));
     }
 }

@@ -26,8 +26,10 @@ public record WorkloadRow(
         long desired,
         JsonNode resources,
         JsonNode details,
-        List<Event> events) {
+        List<Event> events,
+        JsonNode obstacles) {
     private static final int EVENTS_MAX = 5;
+    private static final List<String> OBSTACLES = List.of("waiting", "unreachable", "alternativeFix");
     private static final List<String> STATUSES =
             Stream.of(ListEntry.Status.values()).map(ListEntry.Status::label).toList();
 
@@ -78,7 +80,18 @@ public record WorkloadRow(
                                 Instant.ofEpochMilli(event.path("atMillis").asLong()),
                                 event.path("warning").asBoolean(),
                                 event.path("text").asText()))
-                        .toList());
+                        .toList(),
+                obstacles(json));
+    }
+
+    private static JsonNode obstacles(JsonNode row) {
+        var obstacles = JsonText.object();
+        OBSTACLES.stream().filter(row::has).forEach(name -> obstacles.set(name, row.get(name)));
+        return obstacles;
+    }
+
+    WorkloadRow withMessage(String text) {
+        return new WorkloadRow(kind, id, role, status, text, ready, desired, resources, details, events, obstacles);
     }
 
     private static JsonNode objectOrEmpty(JsonNode json) {

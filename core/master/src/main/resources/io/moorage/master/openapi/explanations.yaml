@@ -32,6 +32,17 @@ paths:
         '200':
           description: The explanation.
           content: {application/json: {schema: {$ref: '#/components/schemas/OfferExplanation'}}}
+  /explain/workloads/{kind}/{workloadId}:
+    parameters:
+      - {name: kind, in: path, required: true, schema: {type: string}}
+      - {name: workloadId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: explainWorkload
+      summary: Explain the state of a workload of any kind
+      responses:
+        '200':
+          description: The explanation.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadExplanation'}}}
   /explain/work/{pluginId}/:
     parameters:
       - {name: pluginId, in: path, required: true, schema: {type: string}}
@@ -61,6 +72,24 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/WaitingWork'}}}
 components:
   schemas:
+    WorkloadExplanation:
+      type: object
+      required: [kind, id, role, status, causes]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        role: {type: string}
+        status: {type: string, description: The status in the list of workloads.}
+        causes:
+          description: The most important cause comes first, and is the workload's message in the lists.
+          type: array
+          items:
+            type: object
+            required: [type, message, fix]
+            properties:
+              type: {type: string, enum: [quota, agent, offers, status]}
+              message: {type: string}
+              fix: {type: string, description: Empty if there is no advice.}
     OfferExplanation:
       type: object
       required: [at, claimants, claimantsInAll, nobody]

@@ -252,6 +252,7 @@ components:
         image: {type: string}
         command: {type: string}
         deployment: {type: string}
+        phase: {type: string, description: 'A more precise status, such as `awaiting promotion`.'}
         schedule: {type: string}
         parents: {type: string}
         lastResult: {type: string, enum: [succeeded, failed]}
@@ -338,6 +339,10 @@ components:
           required: [executors]
           properties:
             executors: {type: array, items: {$ref: '#/components/schemas/Executor'}}
+            tasksWithVolumes:
+              description: The IDs of the tasks that a drain cannot move, because they use a persistent volume.
+              type: array
+              items: {type: string}
     FrameworkRow:
       type: object
       required: [id, name, status, user, webuiUrl, roles, suppressed, tasks, allocated, offered, offers, share]

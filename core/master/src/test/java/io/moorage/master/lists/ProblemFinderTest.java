@@ -32,7 +32,7 @@ class ProblemFinderTest {
                 "crew", "1", "", false, "", "master", PluginState.FAILED, "", List.of(), "", 0, 0, List.of());
 
         var problems = new ProblemFinder()
-                .workloads(new WorkloadIndex.Result(workloads, List.of("crew")), NOW)
+                .workloads(new WorkloadIndex.Result(workloads, List.of("crew")), row -> row, NOW)
                 .plugins(List.of(plugin))
                 .masters(JsonObject.of("masters", new JsonArray(masters)))
                 .problems();

@@ -29,6 +29,6 @@ class WorkloadMetricsTest {
 
     private static WorkloadRow row(String id, String status, String lastResult) {
         var details = JsonText.object().put("lastResult", lastResult);
-        return new WorkloadRow("cron", id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of());
+        return new WorkloadRow("cron", id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of(), JsonText.object());
     }
 }

@@ -142,7 +142,7 @@ final class GangPlanner {
                 ? Verdict.YES
                 : new Verdict.No(
                         Verdict.Reason.CONSTRAINT,
-                        "agent '%s' %s".formatted(offer.agentId().value(), reason),
+                        "agent %s %s".formatted(offer.label(), reason),
                         EXCLUDED_MISSING);
     }
 
@@ -152,9 +152,9 @@ final class GangPlanner {
                 ? Verdict.YES
                 : new Verdict.No(
                         Verdict.Reason.PORTS,
-                        "agent '%s' offers %d ports, but the task needs %d"
+                        "agent %s offers %d ports, but the task needs %d"
                                 .formatted(
-                                        offer.agentId().value(),
+                                        offer.label(),
                                         free,
                                         work.member().ports()));
     }

@@ -1,5 +1,10 @@
 package io.moorage.workload.gang;
 
+import io.moorage.workload.volume.VolumeBinding;
+import io.moorage.workload.offer.PlacementNeeds;
+import io.moorage.workload.offer.Sizes;
+import java.util.TreeMap;
+import io.moorage.api.Resources;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
@@ -241,8 +246,28 @@ final class GangQueue {
                     spec.sizes(),
                     Optional.empty(),
                     List.of(message),
-                    spec.secrets().names());
+                    spec.secrets().names(),
+                    new PlacementNeeds(
+                            spec.placementNeeds().constraints(), volumeAgents(entry.gang), together(entry.gang)));
         });
+    }
+
+    private List<AgentId> volumeAgents(Gang gang) {
+        return gang.members().stream()
+                .flatMap(member -> member.volumes().flatMap(request -> volumes.find(request.key())).stream())
+                .map(VolumeBinding::agentId)
+                .toList();
+    }
+
+    private static Optional<Sizes> together(Gang gang) {
+        var total = gang.total();
+        var others = new TreeMap<String, Scalar>();
+        gang.members().stream()
+                .flatMap(member -> member.spec().sizes().others().keySet().stream())
+                .forEach(name -> others.put(name, new Scalar(total.thousandths(name))));
+        return Optional.of(new Sizes(
+                        total.units(Resources.CPUS), total.units(Resources.MEM), total.units(Resources.DISK), others))
+                .filter(sum -> !sum.equals(gang.members().getFirst().spec().sizes()));
     }
 
     private Optional<String> limitMessage(Gang gang) {

@@ -1,5 +1,8 @@
 package io.moorage.workload.kind;
 
+import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.offer.Sizes;
+import io.moorage.api.AgentId;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
@@ -16,6 +19,7 @@ import java.util.Locale;
 public final class ListEntry {
     private static final int MESSAGE_LENGTH_MAX = 500;
     private static final int COLUMN_LENGTH_MAX = 200;
+    private static final int AGENTS_MAX = 50;
     private static final Duration PLACEMENT_GRACE = Duration.ofSeconds(2);
 
     /** The condition of a workload, the worst first. */
@@ -80,6 +84,7 @@ public final class ListEntry {
 
     /** Sets the status UNSCHEDULABLE. The cause is the nearest miss, or else the report's own explanation. */
     public ListEntry unschedulable(WaitingWork work) {
+        waiting(work, true);
         var cause = work.nearestMiss()
                 .map(miss -> miss.verdict().sentence())
                 .orElseGet(() -> String.join(" ", work.sentences()));
@@ -91,14 +96,63 @@ public final class ListEntry {
                         : cause);
     }
 
+    /**
+     * Reports tasks that wait for an offer, whatever the status. The master then looks for a quota or an agent that blocks
+     * them, and shows that cause first.
+     *
+     * @param overdue whether they have waited long enough to count as unschedulable
+     * @since 0.3
+     */
+    public ListEntry waiting(WaitingWork work, boolean overdue) {
+        var waiting = json.putObject("waiting")
+                .put("overdue", overdue)
+                .put("reserved", work.claim().reserved().name());
+        var needs = work.needs();
+        write(waiting.putObject("wants"), work.wants());
+        needs.together().ifPresent(total -> write(waiting.putObject("together"), total));
+        needs.volumeAgents().stream()
+                .distinct()
+                .limit(AGENTS_MAX)
+                .forEach(agent -> waiting.withArrayProperty("volumeAgents").add(agent.value()));
+        needs.constraints()
+                .forEach(constraint -> waiting.withArrayProperty("constraints")
+                        .addObject()
+                        .put("attribute", constraint.attribute())
+                        .put("operator", constraint.operator().name())
+                        .put("value", constraint.value()));
+        work.nearestMiss()
+                .ifPresent(miss -> waiting.putObject("miss")
+                        .put("agentId", miss.agentId().value())
+                        .put("reason", ((Verdict.No) miss.verdict()).reason().name()));
+        return this;
+    }
+
+    /**
+     * Sets the workload's own way to free resources for its waiting tasks. The text follows "or": "lower 'x'".
+     *
+     * @since 0.3
+     */
+    public ListEntry alternativeFix(String text) {
+        json.put("alternativeFix", shorten(text, COLUMN_LENGTH_MAX));
+        return this;
+    }
+
+    /**
+     * Reports that a task is on an agent that is unreachable or has not reregistered. The master explains its state.
+     *
+     * @since 0.3
+     */
+    public ListEntry unreachable(AgentId agent, boolean hasVolume) {
+        var agents = json.withObjectProperty("unreachable");
+        if (agents.size() < AGENTS_MAX) {
+            agents.put(agent.value(), hasVolume || agents.path(agent.value()).asBoolean());
+        }
+        return this;
+    }
+
     /** Sets the resources of one task, and the columns {@code image} and {@code command}. */
     public ListEntry task(TaskSpec spec) {
-        var sizes = spec.sizes();
-        var resources = json.putObject("resources")
-                .put("cpus", sizes.cpus())
-                .put("mem", sizes.mem())
-                .put("disk", sizes.disk());
-        sizes.others().forEach((name, amount) -> resources.put(name, amount.units()));
+        write(json.putObject("resources"), spec.sizes());
         return column("image", spec.image().orElse(""))
                 .column("command", spec.command().asShellLine());
     }
@@ -132,6 +186,11 @@ public final class ListEntry {
 
     ObjectNode toJson() {
         return json;
+    }
+
+    private static void write(ObjectNode amounts, Sizes sizes) {
+        amounts.put("cpus", sizes.cpus()).put("mem", sizes.mem()).put("disk", sizes.disk());
+        sizes.others().forEach((name, amount) -> amounts.put(name, amount.units()));
     }
 
     private static String shorten(String text, int max) {

@@ -1,5 +1,7 @@
 package io.moorage.workload.kind;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
@@ -34,6 +36,8 @@ public final class Workload {
     private final ObjectNode json = JsonText.object();
     private final List<String> scalable = new ArrayList<>();
     private final List<WaitingWork> waiting = new ArrayList<>();
+    private final List<AgentId> unreachable = new ArrayList<>();
+    private final Set<AgentId> volumeAgents = new HashSet<>();
     private Optional<State> state = Optional.empty();
     private long readyTotal;
     private long desiredTotal;
@@ -91,11 +95,24 @@ public final class Workload {
 
     /** Adds a task. Include recent terminal tasks whose output {@code moor logs} should print. */
     public Workload task(String component, TaskId taskId, AgentId agentId, TaskState taskState) {
+        if (taskState == TaskState.TASK_UNREACHABLE) {
+            unreachable.add(agentId);
+        }
         add("tasks")
                 .put("id", taskId.value())
                 .put("component", component)
                 .put("agentId", agentId.value())
                 .put("state", taskState.name());
+        return this;
+    }
+
+    /**
+     * Notes that an agent holds a persistent volume of the workload, for the warning that marking it gone loses data.
+     *
+     * @since 0.3
+     */
+    public Workload volumeOn(AgentId agentId) {
+        volumeAgents.add(agentId);
         return this;
     }
 
@@ -139,6 +156,8 @@ public final class Workload {
                 .status(
                         ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
+        unreachable.forEach(agent -> entry.unreachable(agent, volumeAgents.contains(agent)));
+        waiting.stream().filter(work -> work.waiting() > 0).findFirst().ifPresent(work -> entry.waiting(work, false));
         if (state() == State.WAITING || state() == State.STARTING) {
             waiting.stream()
                     .filter(work -> work.waiting() > 0

@@ -56,6 +56,7 @@ public final class AgentOffer {
     private final Optional<Unavailability> leaving;
     private final Map<Reserved, Resources> free = new EnumMap<>(Reserved.class);
     private Resources left = Resources.NONE;
+    private String label = "";
 
     /**
      * Creates a combined offer with no resources.
@@ -113,6 +114,18 @@ public final class AgentOffer {
      */
     public void launch(TaskInfo task, RoleClaim claim) {
         launches.add(task.with(allocate(task.taskId().value(), task.resources(), claim)));
+    }
+
+    /**
+     * Returns the agent's {@link AgentLabel}.
+     *
+     * @since 0.3
+     */
+    public String label() {
+        if (label.isEmpty()) {
+            label = AgentLabel.of(agentId(), host());
+        }
+        return label;
     }
 
     /** Like {@link #launch}, for a group whose executor is new and was created with {@link ExecutorInfo#builtIn}. */

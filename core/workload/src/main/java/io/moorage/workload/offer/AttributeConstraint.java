@@ -21,7 +21,12 @@ public record AttributeConstraint(String attribute, Operator operator, String va
         UNLIKE
     }
 
-    boolean holds(Optional<String> found) {
+    /**
+     * Returns whether an agent with this value of the attribute qualifies.
+     *
+     * @since 0.3
+     */
+    public boolean holds(Optional<String> found) {
         return found.isPresent()
                 && switch (operator) {
                     case IS, EQUALS -> found.get().equals(value);

@@ -33,10 +33,9 @@ public final class AttributeDecider<W> implements Decider<W> {
     private static Verdict no(AttributeConstraint constraint, AgentOffer offer, Optional<String> found) {
         return new Verdict.No(
                 Verdict.Reason.CONSTRAINT,
-                "agent '%s' (%s) does not meet constraint '%s': it has %s"
+                "agent %s does not meet constraint '%s': it has %s"
                         .formatted(
-                                offer.agentId().value(),
-                                offer.host(),
+                                offer.label(),
                                 constraint,
                                 found.map("'%s'"::formatted).orElse("no such attribute")));
     }

@@ -26,9 +26,9 @@ public final class RuntimeDecider<W> implements Decider<W> {
         }
         return new Verdict.No(
                 Verdict.Reason.CONSTRAINT,
-                "agent '%s' has no %s (see moor agents)"
+                "agent %s has no %s (see moor agents)"
                         .formatted(
-                                offer.agentId().value(),
+                                offer.label(),
                                 image
                                         ? "Docker runtime, which an image needs"
                                         : "process runtime, which a task without an image needs"));

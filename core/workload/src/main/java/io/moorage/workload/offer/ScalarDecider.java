@@ -52,7 +52,7 @@ public final class ScalarDecider<W> implements Decider<W> {
                 : new Verdict.No(
                         reason,
                         // Concatenated, because a full cluster builds this for every pair of workload and agent.
-                        "agent '" + offer.agentId().value() + "' offers " + new Scalar(free) + " " + unit
+                        "agent " + offer.label() + " offers " + new Scalar(free) + " " + unit
                                 + ", but the task needs " + need,
                         1 - (double) free / need.thousandths());
     }

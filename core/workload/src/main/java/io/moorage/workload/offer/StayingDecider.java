@@ -18,8 +18,8 @@ public final class StayingDecider<W> implements Decider<W> {
         return offer.leaving()
                 .<Verdict>map(unavailable -> new Verdict.No(
                         Verdict.Reason.MAINTENANCE,
-                        "agent '%s' is scheduled for maintenance %s; launches stop %d minutes before the window"
-                                .formatted(offer.agentId().value(), unavailable, AgentOffer.SOON.toMinutes())))
+                        "agent %s is scheduled for maintenance %s; launches stop %d minutes before the window"
+                                .formatted(offer.label(), unavailable, AgentOffer.SOON.toMinutes())))
                 .orElse(Verdict.YES);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param ledger the offer statistics, or empty before any offer has been evaluated
  * @param sentences the framework's own explanation of the current state
  * @param secrets the names of the secrets that each task needs
+ * @param needs the other requirements of the tasks
  */
 @Experimental(since = "0.1")
 public record WaitingWork(
@@ -28,10 +29,24 @@ public record WaitingWork(
         Sizes wants,
         Optional<OfferLedger> ledger,
         List<String> sentences,
-        List<String> secrets) {
+        List<String> secrets,
+        PlacementNeeds needs) {
     public WaitingWork {
         sentences = List.copyOf(sentences);
         secrets = List.copyOf(secrets);
+    }
+
+    /** Creates the report of tasks that can run on any agent with enough resources. */
+    public WaitingWork(
+            String id,
+            Optional<FrameworkId> frameworkId,
+            int waiting,
+            RoleClaim claim,
+            Sizes wants,
+            Optional<OfferLedger> ledger,
+            List<String> sentences,
+            List<String> secrets) {
+        this(id, frameworkId, waiting, claim, wants, ledger, sentences, secrets, PlacementNeeds.NONE);
     }
 
     /** Creates the report of a workload without secrets. */

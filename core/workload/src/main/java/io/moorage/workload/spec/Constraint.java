@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.api.Experimental;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.BoundedPattern;
@@ -37,6 +38,17 @@ public record Constraint(String field, Operator operator, Optional<String> value
     /** Returns the name of the attribute, which may be {@link AgentOffer#HOSTNAME}. */
     public String attribute() {
         return field.equals("@hostname") ? AgentOffer.HOSTNAME : field;
+    }
+
+    /** Returns the constraint as a check of one agent, or empty if it depends on other tasks. */
+    Optional<AttributeConstraint> onAgent() {
+        var comparison = switch (operator) {
+            case LIKE -> AttributeConstraint.Operator.LIKE;
+            case UNLIKE -> AttributeConstraint.Operator.UNLIKE;
+            case IS, EQUALS, CLUSTER, UNIQUE, GROUP_BY, MAX_PER -> AttributeConstraint.Operator.IS;
+        };
+        return value.filter(text -> !dependsOnPeers())
+                .map(text -> new AttributeConstraint(attribute(), comparison, text));
     }
 
     /** Returns whether an agent with this value qualifies, given the groups that the other tasks form. */

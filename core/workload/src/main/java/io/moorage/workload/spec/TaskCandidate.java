@@ -103,10 +103,9 @@ public final class TaskCandidate {
             if (!constraint.holds(found, groups)) {
                 return new Verdict.No(
                         Verdict.Reason.CONSTRAINT,
-                        "agent '%s' (%s) does not meet constraint '%s': %s"
+                        "agent %s does not meet constraint '%s': %s"
                                 .formatted(
-                                        offer.agentId().value(),
-                                        offer.host(),
+                                        offer.label(),
                                         constraint,
                                         cause(constraint, found, groups)));
             }

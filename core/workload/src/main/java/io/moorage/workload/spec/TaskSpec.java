@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
@@ -89,5 +90,15 @@ public record TaskSpec(
                 old.volumes(),
                 old.driverVolumes()));
         return new TaskSpec(command, env, fetch, user, executor, extended, network, sizes, claim, constraints, secrets);
+    }
+
+    /**
+     * Returns the requirements to report in a {@link io.moorage.workload.offer.WaitingWork}.
+     *
+     * @since 0.3
+     */
+    public PlacementNeeds placementNeeds() {
+        return new PlacementNeeds(
+                constraints.stream().flatMap(one -> one.onAgent().stream()).toList(), List.of(), Optional.empty());
     }
 }

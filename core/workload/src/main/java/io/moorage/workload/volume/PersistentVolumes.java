@@ -1,5 +1,6 @@
 package io.moorage.workload.volume;
 
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
@@ -256,20 +257,19 @@ public final class PersistentVolumes {
         var missing = request.volumes().get(found);
         return new Verdict.No(
                 Verdict.Reason.DISK,
-                "agent '%s' offers no suitable %s disk with %d MiB for volume '%s'"
+                "agent %s offers no suitable %s disk with %d MiB for volume '%s'"
                         .formatted(
-                                offer.agentId().value(), missing.type(), missing.sizeMib(), missing.containerPath()));
+                                offer.label(), missing.type(), missing.sizeMib(), missing.containerPath()));
     }
 
     private static String unavailable(VolumeBinding binding) {
-        return "the volumes of '%s' are on agent '%s' (%s), which %s"
+        return "the volumes of '%s' are on agent %s, which %s"
                 .formatted(
                         binding.key(),
-                        binding.agentId().value(),
-                        binding.host(),
+                        AgentLabel.of(binding.agentId(), binding.host()),
                         binding.state() == State.LOST
                                 ? "was marked gone; delete the instance's data to start it elsewhere"
-                                : "has not offered them");
+                                : "is drained, deactivated, disconnected or busy");
     }
 
     /** Returns a copy of the offer with what the task can use: its own reservation, but not the disk of new volumes. */

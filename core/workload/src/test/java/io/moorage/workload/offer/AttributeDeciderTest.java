@@ -60,7 +60,7 @@ class AttributeDeciderTest extends DeciderContract<List<AttributeConstraint>> {
     @Test
     void shouldSayWhatTheAgentHas() {
         assertThat(decider().decide(work(), in("west")).sentence())
-                .isEqualTo("agent 'a' (a.host) does not meet constraint 'zone IS east': it has 'west'");
+                .isEqualTo("agent 'a.host' (a) does not meet constraint 'zone IS east': it has 'west'");
         assertThat(decider()
                         .decide(List.of(new AttributeConstraint("rack", Operator.LIKE, ".*")), in("west"))
                         .sentence())

@@ -24,7 +24,7 @@ public abstract class DeciderContract<W> {
     protected void shouldSayWhatIsInTheWayWithTheAgentsId() {
         var verdict = decider().decide(work(), bad());
         assertThat(verdict).isInstanceOf(Verdict.No.class);
-        assertThat(verdict.sentence()).contains("agent '" + bad().agentId().value() + "'");
+        assertThat(verdict.sentence()).contains("agent " + bad().label());
     }
 
     @Test

@@ -190,8 +190,8 @@ class OfferRoundTest implements Placement<String, String, Sizes> {
         assertThat(((Decline) calls.get(0)).filters()).isEqualTo(OfferRound.SOMEBODY_WAITS);
         assertThat(ledgers.of("a").orElseThrow().sentences())
                 .containsExactly(
-                        "agent '1' offers 1 cpus, but the task needs 9",
-                        "agent '2' offers 1 cpus, but the task needs 9");
+                        "agent '1.host' (1) offers 1 cpus, but the task needs 9",
+                        "agent '2.host' (2) offers 1 cpus, but the task needs 9");
     }
 
     @Test

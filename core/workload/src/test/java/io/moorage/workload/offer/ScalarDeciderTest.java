@@ -34,9 +34,9 @@ class ScalarDeciderTest extends DeciderContract<Sizes> {
 
     @ParameterizedTest
     @CsvSource({
-        "1.999, 100, 10, CPUS, 'agent ''a'' offers 1.999 cpus, but the task needs 2'",
-        "2, 99, 9, MEMORY, 'agent ''a'' offers 99 MiB of memory, but the task needs 100'",
-        "2, 100, 9, DISK, 'agent ''a'' offers 9 MiB of disk, but the task needs 10'"
+        "1.999, 100, 10, CPUS, 'agent ''a.host'' (a) offers 1.999 cpus, but the task needs 2'",
+        "2, 99, 9, MEMORY, 'agent ''a.host'' (a) offers 99 MiB of memory, but the task needs 100'",
+        "2, 100, 9, DISK, 'agent ''a.host'' (a) offers 9 MiB of disk, but the task needs 10'"
     })
     void shouldNameTheFirstLack(double cpus, double mem, double disk, Verdict.Reason reason, String sentence) {
         var no = (Verdict.No) decider().decide(work(), offering(cpus, mem, disk));

@@ -15,7 +15,7 @@ class StayingDeciderTest {
     void shouldBeginNothingOnAnAgentThatLeavesSoonOrNow() {
         // when, then
         assertThat(after(AgentOffer.SOON).sentence())
-                .contains("agent '1' is scheduled for maintenance from", "stop 15 minutes before");
+                .contains("agent '1.host' (1) is scheduled for maintenance from", "stop 15 minutes before");
         assertThat(after(Duration.ofMinutes(-30))).isInstanceOf(Verdict.No.class);
     }
 

@@ -87,7 +87,7 @@ class PersistentVolumesTest {
     @Test
     void shouldAskAgainForTheResultOfACreationAndUnbindIfItFailed() {
         volumes.attach(turn, DATA, Agents.agent(offer("a")), Agents.task("t", "a", 1, "run"));
-        assertThat(verdict(DATA, "b")).contains("are on agent 'a'");
+        assertThat(verdict(DATA, "b")).contains("are on agent 'a.host' (a)");
 
         volumes.on(turn, new SchedulerEvent.Subscribed(new FrameworkId("f")));
         var asked = (SchedulerCall.ReconcileOperations) turn.toBatch().calls().getFirst();

@@ -76,7 +76,8 @@ public final class BatchEngine {
                 job.definition().spec().sizes(),
                 queue.ledger(job),
                 refusals(job),
-                job.definition().spec().secrets().names());
+                job.definition().spec().secrets().names(),
+                queue.needs(job));
     }
 
     /** Why the agents whose offers were looked at last did not do. */

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
@@ -134,6 +135,10 @@ final class JobQueue {
 
     Optional<OfferLedger> ledger(Job job) {
         return ledgers.of(job.id());
+    }
+
+    PlacementNeeds needs(Job job) {
+        return gangs.placer().explain(job.id()).map(WaitingWork::needs).orElseGet(job.definition().spec()::placementNeeds);
     }
 
     /** Returns why the last offers did not suit a job. */

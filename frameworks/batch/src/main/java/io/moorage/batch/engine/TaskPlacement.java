@@ -82,8 +82,8 @@ final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
         var holder = held.isEmpty() ? null : held.get(PriorityHolds.Place.of(offer));
         return holder == null
                 ? Verdict.YES
-                : new Verdict.Wait("agent '%s' is kept for job '%s', which has a higher priority"
-                        .formatted(offer.agentId().value(), holder.id()));
+                : new Verdict.Wait("agent %s is kept for job '%s', which has a higher priority"
+                        .formatted(offer.label(), holder.id()));
     }
 
     @Override

@@ -37,7 +37,25 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
         if (jobs.stream().allMatch(Job::over)) {
             return ended(entry);
         }
+        addObstacles(entry);
         return running > 0 ? entry.status(Status.RUNNING, failures()) : idle(entry);
+    }
+
+    /** Reports the facts with which the master finds a blocking quota or agent. */
+    private void addObstacles(ListEntry entry) {
+        jobs.stream()
+                .flatMap(job -> job.live().stream())
+                .filter(task -> task.unreachable() || !engine.settled(task))
+                .forEach(task -> entry.unreachable(task.agentId(), false));
+        jobs.stream()
+                .filter(job -> job.freeSlots() > 0
+                        && job.pause().isEmpty()
+                        && !job.brokenGang()
+                        && engine.state().awaited(job).isEmpty())
+                .map(engine::waitingWork)
+                .filter(work -> work.waiting() > 0)
+                .findFirst()
+                .ifPresent(work -> entry.waiting(work, false));
     }
 
     private ListEntry ended(ListEntry entry) {

@@ -73,6 +73,12 @@ public final class CronEngine {
         return dispatcher.frameworkId();
     }
 
+    /** Returns whether a run would start if an offer matched. */
+    public boolean awaitsOffer(Job job, Instant now) {
+        return state.runs(job.name()).stream()
+                .anyMatch(run -> state.queue().count(run) > 0 && !run.notBefore().isAfter(now));
+    }
+
     /** What of a job waits for offers. */
     public WaitingWork waitingWork(Job job, Instant now) {
         return new WaitingWork(
@@ -83,7 +89,8 @@ public final class CronEngine {
                 job.definition().spec().sizes(),
                 state.ledgers().of(job.definition().demand()),
                 explain(job, now),
-                job.definition().spec().secrets().names());
+                job.definition().spec().secrets().names(),
+ job.definition().spec().placementNeeds());
     }
 
     /** Why a job is as it is, in sentences. */

@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Trigger;
 import io.moorage.workload.task.Reconciliation;
@@ -18,11 +19,10 @@ final class Explanation {
         sentences.add(trigger(job));
         EarlySlots.warning(job, now).ifPresent(sentences::add);
         for (var instance : state.instances(job.name())) {
-            sentences.add("The run scheduled for %s is on agent '%s' (%s) as task '%s'%s."
+            sentences.add("The run scheduled for %s is on agent %s as task '%s'%s."
                     .formatted(
                             instance.run().due(),
-                            instance.agentId().value(),
-                            instance.host(),
+                            AgentLabel.of(instance.agentId(), instance.host()),
                             instance.taskId().value(),
                             condition(state, instance, reconciliation)));
         }
@@ -84,7 +84,7 @@ final class Explanation {
                     .formatted(
                             instance.unreachableSince().get(),
                             Deadlines.of(state, instance).orElseThrow(),
-                            instance.agentId().value());
+ AgentLabel.suffix(instance.agentId()));
         }
         if (instance.stopping().isPresent()) {
             return " and is being killed";

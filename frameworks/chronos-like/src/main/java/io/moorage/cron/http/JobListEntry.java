@@ -31,6 +31,12 @@ record JobListEntry(CronEngine engine, Job job, Instant now) {
         lastRun.ifPresent(at -> entry.column("lastRunAt", Timestamps.print(at))
                 .column("lastResult", failed() ? "failed" : "succeeded"));
         counters.lastError().ifPresent(at -> entry.event(at, true, "failed"));
+        engine.state().instances(job.name()).stream()
+                .filter(run -> run.unreachableSince().isPresent())
+                .forEach(run -> entry.unreachable(run.agentId(), false));
+        if (engine.awaitsOffer(job, now)) {
+            entry.waiting(engine.waitingWork(job, now), false);
+        }
         if (running > 0) {
             return entry.status(Status.RUNNING, "");
         }

@@ -1,5 +1,9 @@
 package io.moorage.service.engine;
 
+import io.moorage.workload.offer.Verdict.Reason;
+import java.time.Duration;
+import java.util.Comparator;
+import io.moorage.api.HealthResult;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.workload.offer.OfferLedger;
 import java.util.ArrayList;
@@ -12,6 +16,11 @@ import java.util.stream.Stream;
 
 /** Names the checks that an app's instances fail, and the likely cause of a stalled deployment. */
 final class Diagnosis {
+    /** The time of an exit comes from the agent's clock. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
+    private static final Duration REPLACEMENT_WINDOW = Duration.ofMinutes(5);
+
     private Diagnosis() {}
 
     static String cause(App app, ServiceState state, Optional<OfferLedger> ledger) {
@@ -20,11 +29,22 @@ final class Diagnosis {
                 .limit(1)
                 .map(Exit::sentence);
         var offers =
-                ledger.stream().flatMap(known -> known.sentences().stream()).limit(1);
+                ledger.stream()
+                .flatMap(known -> known.sentences().stream().map(miss -> shortage(app, known) + miss))
+                .limit(1);
         var causes = Stream.of(failingChecks(app, state.instances(app.id())).stream(), exit, offers)
                 .flatMap(Function.identity())
                 .toList();
         return causes.isEmpty() ? "Its new instances have not started." : String.join(" ", causes);
+    }
+
+    /** Offers do not show whether a quota has reduced them. */
+    private static String shortage(App app, OfferLedger ledger) {
+        return Stream.of(Reason.CPUS, Reason.MEMORY, Reason.DISK, Reason.GPUS)
+                        .anyMatch(ledger.rejectedLast()::containsKey)
+                ? "Role '%s' was at its quota limit, or the cluster was full: "
+                        .formatted(app.definition().roles().role().value())
+                : "";
     }
 
     static List<String> failingChecks(App app, List<Instance> instances) {
@@ -42,7 +62,13 @@ final class Diagnosis {
                     .mapToObj(defined::get)
                     .map(check -> " (" + describe(check) + ")")
                     .collect(Collectors.joining(" or"));
-            sentences.add("%s not passing the health check%s.".formatted(Explanation.instancesAre(unhealthy), checks));
+            var failure = running.stream()
+                    .flatMap(one -> healthFailure(one).stream())
+                    .findFirst()
+                    .map(text -> ": " + text.replaceFirst("\\.$", ""))
+                    .orElse("");
+            sentences.add("%s not passing the health check%s%s."
+                    .formatted(Explanation.instancesAre(unhealthy), checks, failure));
         }
         var unready = running.stream()
                 .map(Instance::serving)
@@ -62,6 +88,35 @@ final class Diagnosis {
                                         .map(status -> "status " + status)
                                         .orElse("no response"))));
         return sentences;
+    }
+
+    /** Returns the text of the health check that has failed most often in a row. */
+    static Optional<String> healthFailure(Instance instance) {
+        return instance.details().healthResults().stream()
+                .filter(result -> result.consecutiveFailures() > 0)
+                .max(Comparator.comparingInt(HealthResult::consecutiveFailures))
+                .map(HealthResult::lastFailureCause)
+                .filter(cause -> !cause.isEmpty());
+    }
+
+    /**
+     * Returns the latest exit if it explains the app's present state: the launch is delayed because of it, or its
+     * replacement has started but does not work yet.
+     */
+    static Optional<Exit> currentExit(App app, List<Instance> instances, AppHistory history, boolean delayed) {
+        return history.exits().stream()
+                .findFirst()
+                .filter(exit -> delayed
+                        || (!exit.version().isBefore(app.configVersion())
+                                && instances.stream().anyMatch(one -> replaces(one, exit))));
+    }
+
+    private static boolean replaces(Instance instance, Exit exit) {
+        return instance.serving().workingSince().isEmpty()
+                && !instance.unreachable()
+                && !instance.stopping()
+                && instance.stagedAt().isAfter(exit.at().minus(CLOCK_SKEW))
+                && instance.stagedAt().isBefore(exit.at().plus(REPLACEMENT_WINDOW));
     }
 
     private static boolean mayFail(Instance instance, int check) {

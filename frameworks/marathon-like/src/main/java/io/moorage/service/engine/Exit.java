@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskId;
@@ -20,19 +21,29 @@ public record Exit(
     /** Longer messages of agents are cut, so that a history stays small. */
     public static final int MESSAGE_LENGTH_MAX = 1024;
 
+    private static final String HEALTH_CHECK = "Killed after failing its health check";
+
     public Exit {
         message = message.length() <= MESSAGE_LENGTH_MAX ? message : message.substring(0, MESSAGE_LENGTH_MAX);
     }
 
-    public String sentence() {
-        var how = exit.map(Exit::describe).orElse("terminated in state " + state);
-        return "Task '%s' on agent '%s' (%s) %s%s.".formatted(taskId.value(), agentId.value(), host, how, suffix());
+    /** Returns the message of a task that its agent killed as unhealthy. The cause may be empty. */
+    static String healthCheckMessage(String cause) {
+        return cause.isEmpty() ? HEALTH_CHECK : HEALTH_CHECK + ": " + cause;
     }
 
-    private String suffix() {
-        return message.isEmpty()
-                ? ""
-                : ": " + (message.endsWith(".") ? message.substring(0, message.length() - 1) : message);
+    public boolean failedHealthCheck() {
+        return state == TaskState.TASK_KILLED && message.startsWith(HEALTH_CHECK);
+    }
+
+    public String sentence() {
+        var how = exit.map(Exit::describe).orElse("terminated in state " + state);
+        var ending = failedHealthCheck() ? "was k" + text().substring(1) : how + (message.isEmpty() ? "" : ": " + text());
+        return "Task '%s' on agent %s %s.".formatted(taskId.value(), AgentLabel.of(agentId, host), ending);
+    }
+
+    private String text() {
+        return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
     }
 
     private static String describe(ExitStatus exit) {

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.offer.OfferLedger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ public record Explanation(
         List<String> sentences,
         List<OfferLedger.Entry> agents,
         List<Exit> exits) {
+    private static final int UNREACHABLE_AGENTS_MAX = 3;
+
     public Explanation {
         sentences = List.copyOf(sentences);
         agents = List.copyOf(agents);
@@ -39,12 +42,19 @@ public record Explanation(
                 instances.stream().filter(i -> i.running() && !i.stopping()).count();
         sentences.add((app.definition().instances() == 1 ? "%d of %d instance running." : "%d of %d instances running.")
                 .formatted(running, app.definition().instances()));
+        instances.stream()
+                .filter(Instance::unreachable)
+                .map(Explanation::unreachable)
+                .distinct()
+                .limit(UNREACHABLE_AGENTS_MAX)
+                .forEach(sentences::add);
         long outdated =
                 instances.stream().filter(i -> !i.stopping() && !app.matches(i)).count();
         if (outdated > 0) {
             sentences.add("%s still on an earlier version.".formatted(instancesAre(outdated)));
         }
         sentences.addAll(Diagnosis.failingChecks(app, instances));
+        
         long stopping = instances.stream().filter(Instance::stopping).count();
         if (stopping > 0) {
             sentences.add(
@@ -61,13 +71,21 @@ public record Explanation(
                 : delay.filter(d -> !d.backoff().due(now));
         pending.ifPresent(d -> sentences.add(d.backoff().decide(now).sentence()));
         ledger.ifPresent(l -> addOffers(sentences, l, waiting, pending.isPresent()));
-        history.exits().stream().findFirst().ifPresent(exit -> sentences.add(exit.sentence()));
+        Diagnosis.currentExit(app, instances, history, pending.isPresent()).ifPresent(exit -> sentences.add(exit.sentence()));
         return new Explanation(
                 waiting,
                 pending.map(LaunchDelay::notBefore),
                 sentences,
                 ledger.map(l -> List.copyOf(l.lastAnswers())).orElse(List.of()),
                 history.exits());
+    }
+
+    private static String unreachable(Instance instance) {
+        return "Agent %s is unreachable. If the host will not return, run 'moor mark-gone %s'%s."
+                .formatted(
+                        AgentLabel.of(instance.agentId(), instance.place().host()),
+                        AgentLabel.suffix(instance.agentId()),
+                        instance.details().bindingId().isPresent() ? "; the volume and its data are then lost" : "");
     }
 
     private static void addOffers(List<String> sentences, OfferLedger ledger, int waiting, boolean delayed) {

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import java.util.List;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
@@ -33,6 +34,11 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (!instance.isPod()
                 && (!status.healthResults().isEmpty() || !reached.healthy().equals(instance.healthy()))) {
             reached = reached.withDetails(reached.details().withHealth(status.healthResults()));
+        }
+        // A pod keeps the results of its latest failing container, for the explanation.
+        if (instance.isPod() && (status.healthy().equals(Optional.of(false)) || reached.healthy().orElse(false))) {
+            reached = reached.withDetails(
+                    reached.details().withHealth(reached.healthy().orElse(false) ? List.of() : status.healthResults()));
         }
         if (status.check().isPresent()
                 && state.app(instance.appId())
@@ -111,7 +117,9 @@ final class InstanceFacts implements InstanceListener<Instance> {
                         instance.place().host(),
                         status.state(),
                         status.exit(),
-                        status.message(),
+                        killedAsUnhealthy(app.get(), instance, status)
+                                ? Exit.healthCheckMessage(Diagnosis.healthFailure(instance).orElse(""))
+                                : status.message(),
                         status.timestamp()));
         // A deployment that is on hold launches the previous version, which must back off too.
         if (delays(status)
@@ -121,6 +129,18 @@ final class InstanceFacts implements InstanceListener<Instance> {
                     history.delay(), app.get().definition().backoff(), app.get().configVersion(), turn.now())));
         }
         state.put(instance.appId(), history);
+    }
+
+    /** The agent gives no reason for such a kill, as in Mesos. Drains and preemptions have one. */
+    private static boolean killedAsUnhealthy(App app, Instance instance, TaskStatus status) {
+        var checks = app.definition().healthChecks();
+        boolean neverKills = app.matches(instance)
+                && !checks.isEmpty()
+                && checks.stream().allMatch(check -> check.maxConsecutiveFailures() == 0);
+        return status.state() == TaskState.TASK_KILLED
+                && status.reason().isEmpty()
+                && !neverKills
+                && !(status.healthy().orElse(true) && instance.healthy().orElse(true));
     }
 
     /** Whether the app is to blame, or may be. An offer that had just been rescinded is nobody's failure. */

@@ -24,14 +24,12 @@ final class PortsDecider implements Decider<Candidate> {
                 var advice = app.lifecycle().upgrade().minimumHealthCapacity() == 0
                         ? ""
                         : "; set upgradeStrategy.minimumHealthCapacity to 0 to stop the old instance first";
-                return no("the app's old instance holds port %d on agent '%s'%s"
-                        .formatted(port, offer.agentId().value(), advice));
+                return no("the app's old instance holds port %d on agent %s%s"
+                        .formatted(port, offer.label(), advice));
             }
         }
         if (!missing.isEmpty()) {
-            return no("agent '%s' does not offer port %s; it offers %s"
-                    .formatted(
-                            offer.agentId().value(),
+            return no("agent %s does not offer port %s; it offers %s".formatted(offer.label(),
                             String.join(
                                     ", ", missing.stream().map(String::valueOf).toList()),
                             offered));
@@ -41,8 +39,8 @@ final class PortsDecider implements Decider<Candidate> {
                 .count();
         return offered.count() >= needed
                 ? Verdict.YES
-                : no("agent '%s' has too few ports: %d offered, %d needed"
-                        .formatted(offer.agentId().value(), offered.count(), needed));
+                : no("agent %s has too few ports: %d offered, %d needed"
+                        .formatted(offer.label(), offered.count(), needed));
     }
 
     private static Verdict no(String sentence) {

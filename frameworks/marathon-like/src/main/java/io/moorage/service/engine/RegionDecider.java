@@ -26,10 +26,9 @@ record RegionDecider(Optional<String> localRegion) implements Decider<Candidate>
                 ? Verdict.YES
                 : new Verdict.No(
                         Verdict.Reason.CONSTRAINT,
-                        "agent '%s' (%s) is in the remote region '%s', which needs a constraint on @region or @zone"
+                        "agent %s is in the remote region '%s', which needs a constraint on @region or @zone"
                                 .formatted(
-                                        offer.agentId().value(),
-                                        offer.host(),
+                                        offer.label(),
                                         offer.domain().orElseThrow().region()));
     }
 

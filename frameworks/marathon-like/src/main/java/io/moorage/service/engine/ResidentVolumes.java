@@ -1,5 +1,11 @@
 package io.moorage.service.engine;
 
+import io.moorage.workload.volume.VolumeSpec;
+import io.moorage.workload.offer.AttributeConstraint;
+import io.moorage.workload.offer.PlacementNeeds;
+import io.moorage.workload.offer.Sizes;
+import java.util.Optional;
+import io.moorage.api.AgentId;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.offer.AgentOffer;
@@ -77,6 +83,19 @@ final class ResidentVolumes {
                 .map(VolumeBinding::key)
                 .orElse(newKey);
         return request(app, key);
+    }
+
+    /** Returns the agents to which waiting instances must return, or else the resources of a launch with new volumes. */
+    PlacementNeeds needs(List<AttributeConstraint> constraints) {
+        var sizes = app.spec().sizes();
+        long volumesMib = app.options().persistentVolumes().stream()
+                .mapToLong(VolumeSpec::sizeMib)
+                .sum();
+        return new PlacementNeeds(
+                constraints,
+                wanted.stream().map(VolumeBinding::agentId).toList(),
+                Optional.of(new Sizes(sizes.cpus(), sizes.mem(), sizes.disk() + volumesMib, sizes.others()))
+                        .filter(launch -> wanted.isEmpty()));
     }
 
     Stream<Map<String, String>> locations() {

@@ -137,7 +137,23 @@ public final class ServiceEngine {
         return planner.delay(app, now);
     }
 
+    /** Returns the latest exit if it explains the app's present state. */
+    public Optional<Exit> currentExit(App app, boolean delayed) {
+        return Diagnosis.currentExit(app, state.instances(app.id()), state.history(app.id()), delayed);
+    }
+
+    /** Returns whether the instance's agent has reported it since this master became the leader. */
+    public boolean settled(Instance instance) {
+        return reconciliation.settled(instance);
+    }
+
     public WaitingWork waitingWork(App app, Instant now) {
+        return waitingWork(app, explain(app, now).sentences());
+    }
+
+    /** Reports on an app with the given explanation. The full one is too expensive for thousands of waiting apps. */
+    public WaitingWork waitingWork(App app, List<String> sentences) {
+        var needs = app.definition().spec().placementNeeds();
         return new WaitingWork(
                 app.id().value(),
                 frameworkId(),
@@ -145,8 +161,11 @@ public final class ServiceEngine {
                 app.definition().roles().claim(),
                 app.definition().spec().sizes(),
                 planner.ledger(app.id()),
-                explain(app, now).sentences(),
-                app.definition().spec().secrets().names());
+                sentences,
+                app.definition().spec().secrets().names(),
+                app.definition().resident()
+                        ? new ResidentVolumes(state, app.definition()).needs(needs.constraints())
+                        : needs);
     }
 
     public Explanation explain(App app, Instant now) {

@@ -1,5 +1,7 @@
 package io.moorage.service.http;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.moorage.api.TaskState;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.Deployment;
@@ -47,6 +49,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .column("unhealthy", unhealthy)
                 .column("deployment", deployment().map(Deployment::id).orElse(""));
         addEvents(entry);
+        addObstacles(entry);
         var problem = withProblem(entry, ready, unhealthy);
         return problem.isPresent() ? problem.get() : withProgress(entry, ready);
     }
@@ -63,9 +66,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         return crash(ready)
                 .map(exit -> entry.status(Status.CRASHING, exit.sentence()))
                 .or(() -> deployment().flatMap(Deployment::failure).map(cause -> entry.status(Status.STUCK, cause)))
-                .or(() -> unplaced().map(entry::unschedulable))
+                .or(() -> unplaced() ? Optional.of(entry.unschedulable(engine.waitingWork(app, List.of()))) : Optional.empty())
                 .or(() -> unhealthy > 0
-                        ? Optional.of(entry.status(Status.UNHEALTHY, failingChecks()))
+                        ? Optional.of(entry.status(Status.UNHEALTHY, failures()))
                         : Optional.empty());
     }
 
@@ -77,18 +80,18 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
             }
             return deployment.get().step(app.id()).canary()
                             && engine.progress(app.id()).reached()
-                    ? entry.status(Status.PAUSED, "The canaries are ready for promotion.")
-                    : entry.status(Status.DEPLOYING, failingChecks());
+                    ? entry.column("phase", "awaiting promotion").status(Status.PAUSED, "The canaries are ready for promotion.")
+                    : entry.status(Status.DEPLOYING, failures());
         }
         if (ready >= desired()) {
             return entry.status(desired() == 0 ? Status.SUSPENDED : Status.READY, "");
         }
         if (engine.state().instances(app.id()).stream().anyMatch(Instance::unreachable)) {
-            return entry.status(Status.UNHEALTHY, "Some instances are on unreachable agents.");
+            return entry.status(Status.UNHEALTHY, failures());
         }
         return delayedUntil()
-                .map(at -> entry.status(Status.WAITING, "The next launch is delayed after a failure."))
-                .orElseGet(() -> entry.status(Status.STARTING, failingChecks()));
+                .map(at -> entry.status(Status.WAITING, (failures() + " The next launch is delayed.").strip()))
+                .orElseGet(() -> entry.status(Status.STARTING, failures()));
     }
 
     /** Returns the latest exit of a crash loop, which continues through the moments in which an instance runs. */
@@ -106,31 +109,46 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 ready >= desired() && latest.at().plus(RECOVERED_AFTER).isBefore(now);
         boolean delayed =
                 delayedUntil().filter(latest.at().plus(LONG_DELAY)::isBefore).isPresent();
-        return (frequent || delayed) && !recovered ? Optional.of(latest) : Optional.empty();
+        // Earlier exits do not explain an app that has nowhere to run.
+        boolean blocked = engine.state().instances(app.id()).stream().allMatch(Instance::unreachable)
+                && (unplaced() || !engine.state().instances(app.id()).isEmpty());
+        return (frequent || delayed) && !recovered && !blocked ? Optional.of(latest) : Optional.empty();
     }
 
-    /** Leaves out the engine's full explanation, which is too expensive for thousands of waiting apps. */
-    private Optional<WaitingWork> unplaced() {
+    /** Reports the facts with which the master finds a blocking quota or agent. */
+    private void addObstacles(ListEntry entry) {
+        var instances = engine.state().instances(app.id());
+        instances.stream()
+                .filter(instance -> instance.unreachable() || !engine.settled(instance))
+                .forEach(instance ->
+                        entry.unreachable(instance.agentId(), instance.details().bindingId().isPresent()));
+        if (engine.ledger(app.id()).isPresent() && delayedUntil().isEmpty()) {
+            entry.waiting(engine.waitingWork(app, List.of()), unplaced());
+            if (app.definition().lifecycle().upgrade().minimumHealthCapacity() > 0
+                    && instances.stream().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
+                entry.alternativeFix("lower 'minimumHealthCapacity' so that an old instance stops first");
+            }
+        }
+    }
+
+    private boolean unplaced() {
         return engine.ledger(app.id())
-                .filter(ledger ->
-                        ListEntry.overdue(ledger, now) && delayedUntil().isEmpty())
-                .map(ledger -> new WaitingWork(
-                        app.id().value(),
-                        engine.frameworkId(),
-                        1,
-                        app.definition().roles().claim(),
-                        app.definition().spec().sizes(),
-                        Optional.of(ledger),
-                        List.of()));
+                .filter(ledger -> ListEntry.overdue(ledger, now) && delayedUntil().isEmpty())
+                .isPresent();
+    }
+
+    /** Returns the failing checks, and the exit that led to the present instances or delay. */
+    private String failures() {
+        var exit = engine.currentExit(app, delayedUntil().isPresent()).map(Exit::sentence);
+        var checks = engine.failingChecks(app).stream();
+        return Stream.concat(exit.stream(), checks).collect(Collectors.joining(" "));
     }
 
     private Optional<Instant> delayedUntil() {
         return engine.delay(app, now).map(LaunchDelay::notBefore).filter(at -> !ListEntry.overdue(at, now));
     }
 
-    private String failingChecks() {
-        return String.join(" ", engine.failingChecks(app));
-    }
+    
 
     private Optional<Deployment> deployment() {
         return engine.state().deploymentOf(app.id());

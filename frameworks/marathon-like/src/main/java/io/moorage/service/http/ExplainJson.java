@@ -37,6 +37,9 @@ final class ExplainJson {
                     .put("message", exit.message())
                     .put("at", Timestamps.print(exit.at()))
                     .put("sentence", exit.sentence());
+            if (exit.failedHealthCheck()) {
+                at.put("failedHealthCheck", true);
+            }
             exit.exit().ifPresent(status -> at.set("exit", exit(status)));
         });
         if (!quarantine.isEmpty()) {

@@ -1,0 +1,36 @@
+package io.moorage.master.explain;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.json.JsonText;
+import java.util.Locale;
+
+/**
+ * One reason for the state of a workload.
+ *
+ * @param fix what the user can do, or empty
+ */
+public record Cause(Type type, String message, String fix) {
+    /** The source of a cause. */
+    public enum Type {
+        /** A quota limit, or the guarantee of another role. */
+        QUOTA,
+        /** An agent that is out of service. */
+        AGENT,
+        /** The scheduler's reason for rejecting its offers. */
+        OFFERS,
+        /** Any other message of the scheduler, such as a failed check. */
+        STATUS
+    }
+
+    /** Returns the message and the fix. */
+    public String text() {
+        return fix.isEmpty() ? message : message + " " + fix;
+    }
+
+    public ObjectNode toJson() {
+        return JsonText.object()
+                .put("type", type.name().toLowerCase(Locale.ROOT))
+                .put("message", message)
+                .put("fix", fix);
+    }
+}

@@ -1,0 +1,121 @@
+package io.moorage.master.explain;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Role;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.RestoreHold;
+import io.moorage.engine.state.Sight;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Composes the explanation of a workload that every client shows. A scheduler sees only its offers, so the causes that
+ * only the master knows come first: agents that are out of service, and quotas. One instance serves one request.
+ */
+public final class WorkloadCauses {
+    private static final int AGENTS_MAX = 3;
+
+    private final ClusterState state;
+    private final AgentNames names;
+    private final AgentCauses agents;
+    private final QuotaCauses quotas;
+
+    /**
+     * A scheduler's report on a workload.
+     *
+     * @param row the JSON of its {@link io.moorage.workload.kind.ListEntry}
+     * @param disconnected the disconnected agents with tasks of the workload, and whether such a task has a volume
+     */
+    public record Report(Role role, String status, String message, JsonNode row, Map<String, Boolean> disconnected) {}
+
+    public WorkloadCauses(ClusterState state, Sight sight) {
+        this.state = state;
+        names = new AgentNames(state);
+        agents = new AgentCauses(state, names);
+        quotas = new QuotaCauses(state, sight);
+    }
+
+    /** Returns the causes, the most important first. A workload that is fine has none. */
+    public List<Cause> of(Report report) {
+        var demand = report.row().optional("waiting").map(json -> new Demand(report.role(), json));
+        var placement = demand.map(known -> placement(known, report)).orElse(List.of());
+        var tasks = tasks(report);
+        var own = own(report, demand, placement);
+        var causes = new ArrayList<Cause>();
+        // A crash loop matters more than a task that is missing besides.
+        boolean failing = report.status().equals("crashing");
+        own.filter(cause -> failing).ifPresent(causes::add);
+        causes.addAll(placement);
+        causes.addAll(tasks);
+        own.filter(cause -> !failing).ifPresent(causes::add);
+        return causes;
+    }
+
+    private List<Cause> tasks(Report report) {
+        var hasVolume = new LinkedHashMap<>(report.disconnected());
+        report.row().path("unreachable").forEachEntry((agent, volume) -> hasVolume.put(agent, volume.asBoolean()));
+        return limited(hasVolume.entrySet().stream()
+                .flatMap(agent -> agents.ofTask(agent.getKey(), agent.getValue()).stream())
+                .toList());
+    }
+
+    private List<Cause> placement(Demand demand, Report report) {
+        if (state.decided().held()) {
+            return List.of(new Cause(Cause.Type.AGENT, RestoreHold.MESSAGE, ""));
+        }
+        var volumes = demand.volumeAgents().stream()
+                .flatMap(agent -> agents.ofVolume(agent).stream())
+                .toList();
+        if (!volumes.isEmpty()) {
+            return limited(volumes);
+        }
+        return quotas
+                .find(demand, report.row().path("alternativeFix").asText())
+                .or(() -> demand.overdue() && demand.volumeAgents().isEmpty()
+                        ? agents.ofCapacity(demand)
+                        : Optional.empty())
+                .stream()
+                .toList();
+    }
+
+    /** Returns the scheduler's message, unless it only describes the symptom of another cause. */
+    private Optional<Cause> own(Report report, Optional<Demand> demand, List<Cause> placement) {
+        var message = names.rewrite(report.message());
+        if (message.isBlank()) {
+            return Optional.empty();
+        }
+        if (!report.status().equals("unschedulable")) {
+            return Optional.of(new Cause(Cause.Type.STATUS, message, ""));
+        }
+        if (!placement.isEmpty() && demand.filter(known -> addsInformation(known, placement.getFirst())).isEmpty()) {
+            return Optional.empty();
+        }
+        var otherFix = report.row().path("alternativeFix").asText();
+        return Optional.of(new Cause(
+                Cause.Type.OFFERS,
+                Character.toUpperCase(message.charAt(0)) + message.substring(1) + (message.endsWith(".") ? "" : "."),
+                otherFix.isEmpty() || demand.filter(Demand::missesOtherNeed).isPresent() || !placement.isEmpty()
+                        ? ""
+                        : "Add capacity, or %s.".formatted(otherFix)));
+    }
+
+    private boolean addsInformation(Demand demand, Cause first) {
+        return !demand.missAgent().isEmpty()
+                && !agents.outOfService(demand.missAgent())
+                && demand.volumeAgents().isEmpty()
+                && (first.type() == Cause.Type.AGENT || demand.missesOtherNeed());
+    }
+
+    private static List<Cause> limited(List<Cause> causes) {
+        if (causes.size() <= AGENTS_MAX) {
+            return causes;
+        }
+        var first = new ArrayList<>(causes.subList(0, AGENTS_MAX));
+        first.add(new Cause(
+                Cause.Type.AGENT, "More of the workload's agents are out of service.", "List them with 'moor agents'."));
+        return first;
+    }
+}

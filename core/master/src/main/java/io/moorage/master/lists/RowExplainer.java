@@ -1,0 +1,53 @@
+package io.moorage.master.lists;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.master.explain.Cause;
+import io.moorage.master.explain.WorkloadCauses;
+import io.moorage.workload.json.JsonText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Adds the master's causes to the workload rows of one request. */
+final class RowExplainer {
+    private final WorkloadCauses causes;
+
+    /** By kind and workload ID. Schedulers do not learn that an agent is disconnected until it is unreachable. */
+    private final Map<List<String>, Map<String, Boolean>> disconnected = new HashMap<>();
+
+    RowExplainer(Viewer viewer, TaskSource tasks) {
+        causes = new WorkloadCauses(viewer.state(), viewer.sight());
+        viewer.state().agents().stream()
+                .filter(agent -> !agent.connected())
+                .forEach(agent -> agent.tasks().values().stream()
+                        .filter(task -> !task.latest().terminal())
+                        .forEach(task -> disconnected
+                                .computeIfAbsent(tasks.kindAndWorkload(task), key -> new TreeMap<>())
+                                .merge(agent.id().value(), agent.usesVolume(task), Boolean::logicalOr)));
+    }
+
+    /** Returns the row with its first cause as the message. */
+    WorkloadRow explained(WorkloadRow row) {
+        return row.withMessage(of(row).stream().findFirst().map(Cause::text).orElse(""));
+    }
+
+    ObjectNode toJson(WorkloadRow row) {
+        var json = JsonText.object()
+                .put("kind", row.kind())
+                .put("id", row.id())
+                .put("role", row.role().value())
+                .put("status", row.status());
+        json.putArray("causes").addAll(of(row).stream().map(Cause::toJson).toList());
+        return json;
+    }
+
+    private List<Cause> of(WorkloadRow row) {
+        return causes.of(new WorkloadCauses.Report(
+                row.role(),
+                row.status(),
+                row.message(),
+                row.obstacles(),
+                disconnected.getOrDefault(List.of(row.kind(), row.id()), Map.of())));
+    }
+}
