@@ -148,10 +148,8 @@ public final class PersistentVolumes {
         } else if (event instanceof SchedulerEvent.UpdateOperationStatus update) {
             bindings.update(turn, update.status());
         } else if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
+            // TASK_GONE_BY_OPERATOR does not prove this: maintenance causes it too, and keeps the volumes.
             bindings.agentGone(agent.agentId());
-        } else if (event instanceof SchedulerEvent.Update update
-                && update.status().state() == TaskState.TASK_GONE_BY_OPERATOR) {
-            update.status().agentId().ifPresent(bindings::agentGone);
         }
     }
 

@@ -2,6 +2,10 @@ package io.moorage.workload.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.StatusSource;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskStatus;
 import io.moorage.api.AgentId;
 import io.moorage.api.Disk;
 import io.moorage.api.FrameworkId;
@@ -106,6 +110,27 @@ class PersistentVolumesTest {
         assertThat(verdict(DATA, "b")).contains("marked gone");
         volumes.destroy("db");
         assertThat(verdict(DATA, "b")).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheVolumesOfAnAgentThatIsDownForMaintenance() {
+        launch(DATA, 1);
+
+        volumes.on(
+                turn,
+                new SchedulerEvent.Update(new TaskStatus(
+                        new TaskId("db"),
+                        TaskState.TASK_GONE_BY_OPERATOR,
+                        StatusSource.MASTER,
+                        Optional.empty(),
+                        "",
+                        Optional.of(new AgentId("a")),
+                        turn.now(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
+
+        assertThat(volumes.find("db").orElseThrow().state()).isNotEqualTo(VolumeBinding.State.LOST);
     }
 
     @Test
