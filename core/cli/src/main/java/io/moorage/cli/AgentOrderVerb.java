@@ -27,7 +27,7 @@ abstract class AgentOrderVerb extends AskingVerb {
         var agents = new Agents(master());
         String id = agents.find(agent);
         var name = agents.names().apply(id);
- answer(agents.decide(id, order(), Optional.empty()).json());
+        answer(agents.decide(id, order(), Optional.empty()).json());
         say(done(name));
         return ExitCode.OK;
     }

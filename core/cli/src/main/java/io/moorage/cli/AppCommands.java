@@ -1,12 +1,11 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.explain.SecretWaits;
-import io.moorage.cli.explain.WaitingWork;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.AppDetails;
 import io.moorage.cli.service.Cluster;
@@ -30,15 +29,16 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
     public void describe() {
         App app = services.app(found.id()).orElse(found);
         List<Exit> exits = app.explanation().exits();
-        List<String> stderr = exits.isEmpty() ? List.of() : sandbox(exits.getFirst()).tail("stderr", ERROR_LINES_MAX);
+        List<String> stderr =
+                exits.isEmpty() ? List.of() : sandbox(exits.getFirst()).tail("stderr", ERROR_LINES_MAX);
         ObjectNode json = Json.object();
         json.set("app", app.json());
         json.put("state", app.state());
         stderr.forEach(json.putArray("lastErrorLines")::add);
         var details = AppDetails.fetch(services.master(), app);
         details.addTo(json);
- var causes = Causes.of(services.master(), Services.KIND, app.id());
- verb.answer(causes.addTo(json));
+        var causes = Causes.of(services.master(), Services.KIND, app.id());
+        verb.answer(causes.addTo(json));
         verb.say("%s: %s, %d of %d running%s"
                 .formatted(
                         app.id(),
@@ -66,7 +66,8 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
                         .formatted(
                                 failed.path("version").asText(),
                                 failed.path("message").asText())));
-        causes.before(app.explanation().sentencesBeside(causes).stream().skip(1).toList()).forEach(sentence -> verb.say("  reason      " + sentence));
+        causes.before(app.explanation().sentencesBeside(causes).stream().skip(1).toList())
+                .forEach(sentence -> verb.say("  reason      " + sentence));
         app.explanation().nextTryAt().ifPresent(at -> verb.say("  next retry  " + Words.relative(at, verb.now())));
         details.lines(app, verb.now()).forEach(verb::say);
         tasks(app);
@@ -141,7 +142,7 @@ record AppCommands(Verb verb, Services services, App found) implements WorkloadC
         json.set("explain", app.explanation().json());
         verb.say("%s: %s".formatted(id(), app.state()));
         var causes = printer.causes(Services.KIND, id(), json);
- printer.sentences(app.explanation().sentencesBeside(causes));
+        printer.sentences(app.explanation().sentencesBeside(causes));
         var works = printer.work(Services.KIND, id());
         works.forEach(work -> printer.secrets(new SecretWaits(services.master()).of(work), json));
         if (app.explanation().waiting() > 0) {

@@ -1,10 +1,10 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.batch.Job;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.workload.KindClient;
 import java.util.ArrayList;
@@ -17,8 +17,8 @@ record BatchCommands(Verb verb, MasterClient master, Job job) implements Workloa
     @Override
     public void describe() {
         var causes = Causes.of(master, "batch", id());
- verb.answer(causes.addTo(job.json()));
- job.lines(causes).forEach(verb::say);
+        verb.answer(causes.addTo(job.json()));
+        job.lines(causes).forEach(verb::say);
         if (job.steps().isEmpty()) {
             verb.say("Resources per task: "
                     + TaskResources.of(job.json().path("definition")).summary());

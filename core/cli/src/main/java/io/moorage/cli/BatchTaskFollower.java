@@ -1,11 +1,11 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.batch.Batches;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
+import io.moorage.cli.explain.Causes;
 import io.moorage.endpoints.TrimNotice;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -57,7 +57,9 @@ final class BatchTaskFollower {
             }
             unreadable = copied ? 0 : unreadable + 1;
             if (unreadable == POLLS_BEFORE_EXPLAINING) {
-                Causes.of(master, "batch", id).before(outage.bridge(() -> batches.job(id)).why()).forEach(verb::warn);
+                Causes.of(master, "batch", id)
+                        .before(outage.bridge(() -> batches.job(id)).why())
+                        .forEach(verb::warn);
             }
             Thread.sleep(POLL_INTERVAL);
         }

@@ -1,6 +1,5 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskFiles;
 import io.moorage.cli.batch.Batches;
@@ -9,6 +8,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import java.io.IOException;
@@ -108,8 +108,8 @@ final class BatchVerb extends AskingVerb {
 
     private ExitCode status(Job job) {
         var causes = Causes.of(master(), "batch", job.id());
- answer(causes.addTo(job.json()));
- job.lines(causes).forEach(this::say);
+        answer(causes.addTo(job.json()));
+        job.lines(causes).forEach(this::say);
         return ExitCode.OK;
     }
 

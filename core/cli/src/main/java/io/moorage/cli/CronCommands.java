@@ -1,11 +1,11 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.cron.Job;
 import io.moorage.cli.cron.Jobs;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.workload.KindClient;
 import java.util.List;
@@ -17,8 +17,8 @@ record CronCommands(Verb verb, MasterClient master, Job job) implements Workload
     @Override
     public void describe() {
         var causes = Causes.of(master, "cron", id());
- verb.answer(causes.addTo(job.json()));
- job.lines(causes).forEach(verb::say);
+        verb.answer(causes.addTo(job.json()));
+        job.lines(causes).forEach(verb::say);
         verb.say("Resources per run: " + TaskResources.of(job.json()).summary());
     }
 

@@ -1,18 +1,18 @@
 package io.moorage.cli;
 
-import io.moorage.cli.service.Task;
-import java.util.stream.Collectors;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.service.Agents;
+import io.moorage.cli.service.Task;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
 final class DrainVerb extends AskingVerb {
     private static final int TASKS_LISTED_MAX = 10;
- private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";

@@ -1,16 +1,16 @@
 package io.moorage.cli;
 
-import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.service.Agents;
-import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.explain.OfferExplanation;
 import io.moorage.cli.explain.Offering;
 import io.moorage.cli.explain.SecretWaits;
 import io.moorage.cli.explain.WaitingWork;
+import io.moorage.cli.service.Agents;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.KindClient;
 import io.moorage.cli.workload.WorkloadReport;
@@ -22,21 +22,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "explain",
-        description = "Explain why a workload is not running, and what would have to change.")
+@Command(name = "explain", description = "Explain why a workload is not running, and what would have to change.")
 final class ExplainVerb extends AskingVerb {
 
     private static final String FRAMEWORK = "framework";
     private static final String ROLE = "role";
- private static final int WORKLOADS_MAX = 3;
+    private static final int WORKLOADS_MAX = 3;
 
     @Parameters(
             paramLabel = "ID",
             description = "a workload (ID or KIND:ID), a task of an app, a framework ID or name, or a role")
     private String id = "";
 
-    @Option(names = "--agent", paramLabel = "AGENT", description = "show the details for one agent: its ID, ID suffix (A1) or hostname")
+    @Option(
+            names = "--agent",
+            paramLabel = "AGENT",
+            description = "show the details for one agent: its ID, ID suffix (A1) or hostname")
     private Optional<String> agent = Optional.empty();
 
     @Option(names = "--details", description = "also show every rejected offer, rule and recent decision")
@@ -84,19 +85,22 @@ final class ExplainVerb extends AskingVerb {
                         .allMatch(work ->
                                 work.plugin().equals(workloads.getFirst().kind().plugin()))) {
             new KindCommands(this, workloads.getFirst()).explain(printer);
- return;
+            return;
         }
         requireOne(workloads, works, frameworks, role);
         if (!works.isEmpty()
                 && Optional.ofNullable(adapters.get(works.getFirst().plugin()))
                         .filter(KindAdapter::explains)
                         .isEmpty()) {
-            work(printer, works.getFirst(), adapters.containsKey(works.getFirst().plugin()));
- return;
+            work(
+                    printer,
+                    works.getFirst(),
+                    adapters.containsKey(works.getFirst().plugin()));
+            return;
         }
         if (frameworks.isEmpty() && role.isEmpty()) {
             new WorkloadLookup(this, offering.master()).find(id).explain(printer);
- return;
+            return;
         }
         var explained = role.or(() -> offering.framework(frameworks.getFirst(), agent));
         if (explained.isEmpty()) {
@@ -109,10 +113,11 @@ final class ExplainVerb extends AskingVerb {
         var json = Json.object().put("id", id);
         var waits = new SecretWaits(offering.master());
         say((role.isPresent() ? "Role %s:" : "Framework %s:").formatted(id));
-        role.ifPresent(known -> printer.print(Causes.ofWorkloads(offering.master(), "&role=" + MasterClient.query(id), WORKLOADS_MAX)));
+        role.ifPresent(known ->
+                printer.print(Causes.ofWorkloads(offering.master(), "&role=" + MasterClient.query(id), WORKLOADS_MAX)));
         printer.secrets(role.isPresent() ? waits.ofRole(id) : waits.ofFramework(frameworks.getFirst()), json);
         printer.offers(explained.get(), json);
- answer(json);
+        answer(json);
     }
 
     private boolean meant(String what) {
@@ -143,9 +148,9 @@ final class ExplainVerb extends AskingVerb {
         json.set("work", work.json());
         say("%s (plugin %s): %s".formatted(id, work.plugin(), Words.count(work.waiting(), "task") + " waiting"));
         if (bundled) {
- printer.causes(work.plugin(), id, json);
- }
- printer.placement(work, json);
- answer(json);
+            printer.causes(work.plugin(), id, json);
+        }
+        printer.placement(work, json);
+        answer(json);
     }
 }

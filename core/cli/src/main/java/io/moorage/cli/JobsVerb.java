@@ -1,6 +1,5 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ExitCode;
@@ -9,6 +8,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.cron.Job;
 import io.moorage.cli.cron.Jobs;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Table;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -176,8 +176,8 @@ final class JobsVerb extends AskingVerb {
 
     private ExitCode show(Job job) {
         var causes = Causes.of(master(), "cron", job.name());
- answer(causes.addTo(job.json()));
- job.lines(causes).forEach(this::say);
+        answer(causes.addTo(job.json()));
+        job.lines(causes).forEach(this::say);
         return ExitCode.OK;
     }
 }

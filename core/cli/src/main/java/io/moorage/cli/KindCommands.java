@@ -1,10 +1,10 @@
 package io.moorage.cli;
 
-import io.moorage.cli.service.Agents;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.explain.WaitingWork;
+import io.moorage.cli.service.Agents;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.KindClient;
 import io.moorage.cli.workload.WorkloadFollower;
@@ -21,8 +21,8 @@ record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadComma
     @Override
     public void describe() {
         var causes = workload.causes();
- verb.answer(causes.addTo(workload.json()));
- verb.say((Object) workload.details(causes, new Agents(workload.kind().master()).names()));
+        verb.answer(causes.addTo(workload.json()));
+        verb.say((Object) workload.details(causes, new Agents(workload.kind().master()).names()));
     }
 
     @Override
@@ -90,14 +90,16 @@ record KindCommands(Verb verb, WorkloadReport workload) implements WorkloadComma
         verb.say(label() + ": " + workload.summary());
         printer.causes(workload.kind().name(), id(), (ObjectNode) workload.json());
         boolean repeated = workload.list("waiting").stream()
-                .anyMatch(report -> workload.message().startsWith(report.at("/sentences/0").asText("\n")));
+                .anyMatch(report ->
+                        workload.message().startsWith(report.at("/sentences/0").asText("\n")));
         printer.sentences(repeated || workload.message().isEmpty() ? List.of() : List.of(workload.message()));
         for (var report : workload.list("waiting")) {
             if (report instanceof ObjectNode json) {
                 var work = new WaitingWork(
                         workload.kind().plugin(),
                         json.put("frameworkId", workload.kind().frameworkId()));
-                printer.sentences(List.of("%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task"))));
+                printer.sentences(List.of(
+                        "%s: %s waiting".formatted(json.path("id").asText(), Words.count(work.waiting(), "task"))));
                 printer.placement(work, json);
             }
         }

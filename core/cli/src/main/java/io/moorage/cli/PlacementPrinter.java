@@ -41,7 +41,7 @@ final class PlacementPrinter {
         causes = Causes.of(offering.master(), kind, id);
         causes.addTo(json);
         print(causes.lines());
- return causes;
+        return causes;
     }
 
     /** Returns the reports of a plugin under the workload's full ID, which the user may have abbreviated. */
@@ -68,7 +68,8 @@ final class PlacementPrinter {
         print(
                 work.deciders(),
                 work.deciders().stream()
-                        .filter(line -> !causes.external() && !(causes.blocked() && line.startsWith(WaitingWork.CLOSEST)))
+                        .filter(line ->
+                                !causes.external() && !(causes.blocked() && line.startsWith(WaitingWork.CLOSEST)))
                         .toList());
         if (!work.restriction().isEmpty()) {
             print(List.of(work.restriction()));

@@ -1,11 +1,11 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;
 import io.moorage.cli.service.Task;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 
 @Command(name = "ps", description = "List apps, cron jobs, batch jobs and the workloads of plugins.")
 final class PsVerb extends AskingVerb {
- private static final int REASONS_MAX = 10;
+    private static final int REASONS_MAX = 10;
 
     @Option(
             names = {"-t", "--tasks"},
@@ -68,7 +68,7 @@ final class PsVerb extends AskingVerb {
         };
         var sections = adapters.values().stream().flatMap(adapter -> adapter.list(onFailure).stream());
         print(
- Stream.concat(sections, Stream.of(listing(workloads))).toList(),
+                Stream.concat(sections, Stream.of(listing(workloads))).toList(),
                 "Nothing is running. Start a service or batch job with 'moor run FILE'.");
         var reasons = json() ? List.<String>of() : Causes.ofWorkloads(master, "", REASONS_MAX);
         if (!reasons.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.moorage.cli;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
@@ -9,6 +8,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.definition.Definition;
 import io.moorage.cli.definition.Rejections;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.AppDeployment;
 import io.moorage.cli.service.Cluster;
@@ -75,7 +75,9 @@ final class ServiceRun implements Submission {
         notNow.ifPresent(reason -> verb.say(
                 never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
         current.filter(app -> app.explanation().waiting() > 0)
-                .ifPresent(app -> Causes.of(master, Services.KIND, id).before(app.explanation().sentences()).forEach(verb::say));
+                .ifPresent(app -> Causes.of(master, Services.KIND, id)
+                        .before(app.explanation().sentences())
+                        .forEach(verb::say));
         warnOfIgnoredMappings();
         return json;
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
-import io.moorage.cli.explain.WaitingWork;
 import io.moorage.cli.service.App;
 import io.moorage.cli.service.PlacedTask;
 import io.moorage.cli.service.Services;

@@ -1,7 +1,6 @@
 package io.moorage.cli;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.explain.WaitingWork;
 import io.moorage.cli.service.App;
 import java.util.List;
 import java.util.Optional;

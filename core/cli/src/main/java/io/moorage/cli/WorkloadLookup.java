@@ -47,7 +47,8 @@ final class WorkloadLookup {
                     .filter(kind -> !adapters.containsKey(kind.name()) && !id.startsWith("/"))
                     .flatMap(kind -> KindAdapter.orEmpty(kind::list, failed -> {}).stream())
                     .filter(workload -> workload.id().endsWith("/" + id))
-                    .forEach(workload -> found.add(new KindCommands(verb, workload.kind().get(workload.id()))));
+                    .forEach(workload ->
+                            found.add(new KindCommands(verb, workload.kind().get(workload.id()))));
             // An abbreviation could be the full ID of a workload whose plugin is unavailable.
             if (!unavailable.isEmpty() && found.stream().noneMatch(TaskCommands.OfApp.class::isInstance)) {
                 throw unavailable.getFirst();

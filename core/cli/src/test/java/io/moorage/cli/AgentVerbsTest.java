@@ -107,7 +107,8 @@ class AgentVerbsTest {
     @Test
     void shouldWaitUntilTheAgentIsDrained() {
         // given
-        master.answer("GET /moorage/v1/agents/c-A0", 200, AGENT.formatted(0, "one", 2, ",\"tasksWithVolumes\":[\"db\"]"));
+        master.answer(
+                "GET /moorage/v1/agents/c-A0", 200, AGENT.formatted(0, "one", 2, ",\"tasksWithVolumes\":[\"db\"]"));
         master.answer("POST /moorage/v1/agents/c-A0/drain", 200, "{}");
         master.answer(
                 "GET /moorage/v1/agents/c-A0",

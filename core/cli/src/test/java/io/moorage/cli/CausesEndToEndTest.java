@@ -52,12 +52,18 @@ class CausesEndToEndTest {
                         .errors())
                 .contains(cause);
         for (var id : List.of("over", "/blue/over", "duo", "sweep", "ring", "nightly", "tiny")) {
-            assertThat(blue.moor("explain", id).output().lines().toList().get(1)).as(id).contains(cause);
-            assertThat(blue.moor("describe", id).output()).as(id).contains(cause).doesNotContain("but the task needs");
+            assertThat(blue.moor("explain", id).output().lines().toList().get(1))
+                    .as(id)
+                    .contains(cause);
+            assertThat(blue.moor("describe", id).output())
+                    .as(id)
+                    .contains(cause)
+                    .doesNotContain("but the task needs");
         }
         assertThat(blue.moor("explain", "blue").output()).contains(cause);
         assertThat(blue.moor("ps").output()).contains(cause);
-        assertThat(blue.send("GET /moorage/v1/lists/workloads?prefix=/blue/over")).contains("\"message\":\"" + cause);
+        assertThat(blue.send("GET /moorage/v1/lists/workloads?prefix=/blue/over"))
+                .contains("\"message\":\"" + cause);
     }
 
     @Test
@@ -107,7 +113,10 @@ class CausesEndToEndTest {
                 {'id':'/db','cmd':'sleep 600','cpus':0.1,'mem':16,'container':{'type':'MESOS',
                  'volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':16}}]}}""";
         assertThat(operator.moor("run", file(app)).errors()).isEmpty();
-        var host = operator.moor("agents", "-o", "json").json().at("/agents/0/hostname").asText();
+        var host = operator.moor("agents", "-o", "json")
+                .json()
+                .at("/agents/0/hostname")
+                .asText();
 
         var drain = operator.moor("drain", host, "--deadline", "0s");
         try {

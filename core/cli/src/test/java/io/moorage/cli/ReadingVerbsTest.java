@@ -2,10 +2,10 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,9 @@ class ReadingVerbsTest {
         master.answerNow("GET /moorage/v1/state", 200, "{}");
         master.answerNow("GET /moorage/v1/plugins", 200, "{\"plugins\":[{\"id\":\"batch\"}]}");
         master.answerNow(
-                "GET /moorage/v1/explain/work/batch/wide", 200, "{\"waiting\":1,\"sentences\":[%s]}".formatted(sentences));
+                "GET /moorage/v1/explain/work/batch/wide",
+                200,
+                "{\"waiting\":1,\"sentences\":[%s]}".formatted(sentences));
 
         assertThat(terminal.run("explain", "wide").output().lines())
                 .hasSizeLessThan(24)

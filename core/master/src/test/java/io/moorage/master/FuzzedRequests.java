@@ -28,7 +28,7 @@ final class FuzzedRequests {
             "GET /moorage/v1/access",
             "GET /moorage/v1/explain/frameworks/none",
             "GET /moorage/v1/explain/roles/a/b",
- "GET /moorage/v1/explain/workloads/service/a/b",
+            "GET /moorage/v1/explain/workloads/service/a/b",
             "GET /moorage/v1/tasks/f/t/file?path=stdout&offset=0&length=10",
             "GET /moorage/v1/tasks/f/t/files?path=",
             "GET /metrics",

@@ -76,7 +76,8 @@ class SeveralMastersTest {
             assertThat(standby.get("/moorage/v1/weights").body()).contains("2.5");
             assertThat(standby.agent("host-1").getBoolean("connected")).isTrue();
             assertThat(standby.get("/moorage/v1/agents/nobody").statusCode()).isEqualTo(404);
-            assertThat(standby.get("/moorage/v1/explain/workloads/service/web").body()).contains("No workload of kind");
+            assertThat(standby.get("/moorage/v1/explain/workloads/service/web").body())
+                    .contains("No workload of kind");
             // what is Mesos' is sent there
             for (var path :
                     List.of("/state?x=1", "/master/roles", "/api/v1/scheduler", "/api/v1", "/moorage/v1/agent")) {

@@ -107,7 +107,7 @@ class OpenApiResponsesTest {
                 "/batch/ci--test/status",
                 "/workloads/engine/tiny",
                 "/explain/roles/shop?cpus=999",
- "/explain/workloads/engine/tiny",
+                "/explain/workloads/engine/tiny",
                 "/secrets?role=shop")) {
             api.get(target);
         }

@@ -86,7 +86,7 @@ class UserInterfaceTest extends DetailPageTest {
                 "/v2/apps/canary",
                 "{\"cmd\": \"sleep 7200\", \"upgradeStrategy\": {\"canaries\": 1, \"minHealthySeconds\": 0}}");
         assertThat(region("Deployment")).containsText("1 of 1 canaries available");
- assertThat(page.getByText("awaiting promotion")).hasCount(2);
+        assertThat(page.getByText("awaiting promotion")).hasCount(2);
 
         // when
         button("Pause").click();

@@ -102,14 +102,15 @@ class AppFieldsTest {
         assertThat(results.findValuesAsText("consecutiveFailures")).containsExactly("0", "1");
         assertThat(results.findValuesAsText("lastFailureCause")).containsExactly("status 500");
         assertThat(results.findValuesAsText("firstSuccess")).containsOnly("1970-01-01T00:00:00.000Z");
-        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).contains("health check (HTTP /bad): status 500.");
+        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString())
+                .contains("health check (HTTP /bad): status 500.");
         host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(true), Optional.empty());
         assertThat(host.get("/v2/tasks").findValuesAsText("alive")).containsExactly("true", "true");
     }
 
     @Test
     void shouldQuoteAnExitOnlyUntilItsReplacementWorks() {
-        var task = launch("'healthChecks':[{'path':'/'}]");
+        var task = launch("'healthChecks':[{'path':'/'}],'unreachableStrategy':'disabled'");
         host.update(task.taskId(), TaskState.TASK_RUNNING, Optional.of(false), Optional.empty());
         host.update(task.taskId(), TaskState.TASK_KILLED, Optional.of(false), Optional.empty());
         host.settle(2);

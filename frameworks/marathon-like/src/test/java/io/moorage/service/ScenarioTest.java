@@ -245,7 +245,8 @@ class ScenarioTest {
         // then
         var explained =
                 host.get("/v2/apps/big?embed=moorage.explain").get("app").get("moorage.explain");
-        assertThat(explained.get("sentences").toString()).contains("agent 'a1.host' (a1) offers 2 cpus, but the task needs 3.5");
+        assertThat(explained.get("sentences").toString())
+                .contains("agent 'a1.host' (a1) offers 2 cpus, but the task needs 3.5");
         assertThat(explained.at("/agents/0/reason").asText()).isEqualTo("InsufficientCpus");
         var summary = host.get("/v2/queue").at("/queue/0/processedOffersSummary");
         assertThat(summary.get("unusedOffersCount").asInt()).isEqualTo(1);

@@ -1,9 +1,9 @@
 package io.moorage.cli.batch;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.moorage.cli.batch;
 
-import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -25,7 +25,7 @@ public final class Progress {
     private final Consumer<String> say;
     private String said = "";
     private String waitingSaid = "";
- private long saidAt;
+    private long saidAt;
 
     public Progress(Batches batches, Consumer<String> say) {
         this.batches = batches;
@@ -57,9 +57,9 @@ public final class Progress {
             }
             tell(job, now, now - began > FIRST_MINUTE.toNanos() ? SAY_LATER : SAY_EVERY);
             if (job.live() == 0 && now - idleSince > LOOK_AT_LEAST.toNanos()) {
- tellWhyItWaits(job);
- }
- LockSupport.parkNanos(pause.toNanos());
+                tellWhyItWaits(job);
+            }
+            LockSupport.parkNanos(pause.toNanos());
             var longer = pause.multipliedBy(3).dividedBy(2);
             pause = longer.compareTo(LOOK_AT_LEAST) < 0 ? longer : LOOK_AT_LEAST;
         }
@@ -91,7 +91,8 @@ public final class Progress {
         return FailedException.refused(
                 "'%s' is not making progress: %s.".formatted(job.id(), job.progress()),
                 "%s No tasks have been active for %s."
-                        .formatted(String.join(" ", causes(job).before(job.why())), Words.duration(patience)).strip(),
+                        .formatted(String.join(" ", causes(job).before(job.why())), Words.duration(patience))
+                        .strip(),
                 "The job stays queued and will continue when possible. Check it with 'moor batch status %s', or remove it with 'moor batch cancel %s'."
                         .formatted(job.id(), job.id()));
     }

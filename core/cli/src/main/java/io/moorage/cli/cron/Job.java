@@ -1,8 +1,8 @@
 package io.moorage.cli.cron;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.explain.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 public record Causes(List<JsonNode> all) {
     public static final Causes NONE = new Causes(List.of());
 
-    
-
     /** Returns no causes if the master cannot explain the workload, as an older one cannot. */
     public static Causes of(MasterClient master, String kind, String id) {
         return new Causes(read(master, "/moorage/v1/explain/workloads" + MasterClient.path(kind, id))

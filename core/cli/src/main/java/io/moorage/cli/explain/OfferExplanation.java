@@ -106,12 +106,15 @@ public record OfferExplanation(JsonNode json) {
     }
 
     private static void examples(List<String> lines, JsonNode answers, boolean details) {
- answers.path("examples").valueStream().limit(details ? Long.MAX_VALUE : 1).forEach(example -> {
-            lines.add("    " + example.path("sentence").asText());
-            Json.elements(example.path("advice"))
-                    .forEach(advice ->
-                            lines.add("      to fix: " + advice.path("sentence").asText()));
-        });
+        answers.path("examples")
+                .valueStream()
+                .limit(details ? Long.MAX_VALUE : 1)
+                .forEach(example -> {
+                    lines.add("    " + example.path("sentence").asText());
+                    Json.elements(example.path("advice"))
+                            .forEach(advice -> lines.add(
+                                    "      to fix: " + advice.path("sentence").asText()));
+                });
     }
 
     private static String amounts(JsonNode amounts) {

@@ -67,8 +67,7 @@ public record WaitingWork(String plugin, JsonNode json) {
                                 Words.count(decider.path("offers").asInt(), "offer"),
                                 decider.path("reason").asText().toLowerCase(Locale.ROOT))));
         if (json.has("nearestMiss")) {
-            lines.add(CLOSEST
-                    + json.path("nearestMiss").path("sentence").asText());
+            lines.add(CLOSEST + json.path("nearestMiss").path("sentence").asText());
         }
         return lines;
     }

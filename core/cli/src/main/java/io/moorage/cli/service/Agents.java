@@ -1,7 +1,5 @@
 package io.moorage.cli.service;
 
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
@@ -9,7 +7,9 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The agents of a cluster, and what an operator decides of one. */
 public final class Agents {

@@ -1,12 +1,12 @@
 package io.moorage.cli.service;
 
-import io.moorage.cli.explain.Causes;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,9 +37,9 @@ public record Explanation(JsonNode json) {
         /** "exit code 1", "signal 9", "out of memory". */
         public String how() {
             if (failedHealthCheck()) {
- return "failed health check";
- }
- JsonNode exit = json.path("exit");
+                return "failed health check";
+            }
+            JsonNode exit = json.path("exit");
             if (exit.has("code")) {
                 return "exit code " + exit.path("code").asInt();
             }

@@ -1,13 +1,12 @@
 package io.moorage.cli.service;
 
-import io.moorage.cli.explain.Causes;
 import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class Following implements AutoCloseable {
 
     private static final Duration LOOK_AT_LEAST = Duration.ofSeconds(1);
     private static final Duration SLOW = Duration.ofSeconds(5);
- /** Many events come at once; one look serves all of them. */
+    /** Many events come at once; one look serves all of them. */
     private static final Duration GATHER = Duration.ofMillis(5);
 
     private final Services services;
@@ -94,7 +93,7 @@ public final class Following implements AutoCloseable {
                 changedAt = System.nanoTime();
             }
             tellWhyItWaits(app, System.nanoTime() - changedAt > SLOW.toNanos());
- deployed = deployed.isEmpty() ? app.version() : deployed;
+            deployed = deployed.isEmpty() ? app.version() : deployed;
             checkDeployment(app, deployed);
             // 'moor run' follows the other apps next, and reports their failures under their own IDs.
             boolean settled = app.settled() || (!version.isEmpty() && app.ownStepDone());
@@ -218,7 +217,9 @@ public final class Following implements AutoCloseable {
         return FailedException.refused(
                 "'%s' keeps failing.".formatted(app.id()),
                 Stream.concat(
-                                app.explanation().exits().stream().limit(1).map(exit -> exit.sentence().replaceFirst("\\.?$", ".")),
+                                app.explanation().exits().stream()
+                                        .limit(1)
+                                        .map(exit -> exit.sentence().replaceFirst("\\.?$", ".")),
                                 failingChecks.stream())
                         .collect(Collectors.joining(" ")),
                 (unhealthy
@@ -231,7 +232,7 @@ public final class Following implements AutoCloseable {
 
     private FailedException stuck(App app, Duration patience) {
         var causes = causes(app);
- List<String> sentences = causes.before(app.explanation().sentencesBeside(causes));
+        List<String> sentences = causes.before(app.explanation().sentencesBeside(causes));
         return FailedException.refused(
                 "Timed out waiting for '%s': %d of %d running.".formatted(app.id(), app.running(), app.instances()),
                 String.join(" ", sentences) + " No progress for %s.".formatted(Words.duration(patience)),

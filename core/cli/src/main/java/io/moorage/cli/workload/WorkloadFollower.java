@@ -1,9 +1,9 @@
 package io.moorage.cli.workload;
 
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ public record WorkloadFollower(
 
     private static final Duration EXPLAIN_INTERVAL = Duration.ofSeconds(1);
 
- public WorkloadReport await(String id) throws InterruptedException {
+    public WorkloadReport await(String id) throws InterruptedException {
         var reference = kind.reference(id);
         var workload =
                 poll(id, Set.of("ready", "succeeded", "failed")::contains).orElseGet(() -> kind.get(id));
@@ -59,9 +59,9 @@ public record WorkloadFollower(
         var reference = kind.reference(id);
         var printed = "";
         var progress = "";
- var causes = Causes.NONE;
- long progressAt = System.nanoTime();
- long explainedAt = progressAt;
+        var causes = Causes.NONE;
+        long progressAt = System.nanoTime();
+        long explainedAt = progressAt;
         while (true) {
             var found = outage.bridge(() -> kind.find(id));
             if (found.isEmpty() || isFinal.test(found.get().state())) {

@@ -1,12 +1,12 @@
 package io.moorage.cli.workload;
 
-import java.util.function.UnaryOperator;
-import io.moorage.cli.explain.Causes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.explain.Causes;
 import io.moorage.cli.text.Table;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -56,7 +56,11 @@ public record LiveAgent(
     /** Returns whether a task, or the executor that runs it, holds a persistent volume. */
     public boolean usesVolume(LiveTask task) {
         return !task.info().resources().persistentVolumes().isEmpty()
-                || task.info().executor().filter(executor -> !executor.resources().persistentVolumes().isEmpty()).isPresent();
+                || task.info()
+                        .executor()
+                        .filter(executor ->
+                                !executor.resources().persistentVolumes().isEmpty())
+                        .isPresent();
     }
 
     /** Returns the executors of one framework. */

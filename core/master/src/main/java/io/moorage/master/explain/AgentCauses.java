@@ -9,7 +9,6 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.workload.offer.AgentOffer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 

@@ -51,7 +51,8 @@ public final class AgentNames {
             } else if (command != null) {
                 text = command + argument(agent) + "'";
             } else {
-                boolean keepNote = found.group("note") != null && !agent.hostname().equals(found.group("other"));
+                boolean keepNote =
+                        found.group("note") != null && !agent.hostname().equals(found.group("other"));
                 text = label(agent) + (keepNote ? found.group("note") : "");
             }
             return Matcher.quoteReplacement(text);

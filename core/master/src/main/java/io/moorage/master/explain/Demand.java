@@ -22,7 +22,8 @@ record Demand(Role role, JsonNode json) {
 
     RoleClaim claim() {
         return new RoleClaim(
-                role, constant(RoleClaim.Reserved.values(), json.path("reserved")).orElse(RoleClaim.Reserved.TOO));
+                role,
+                constant(RoleClaim.Reserved.values(), json.path("reserved")).orElse(RoleClaim.Reserved.TOO));
     }
 
     /** Returns the resources of one task, in thousandths. */

@@ -1,21 +1,19 @@
 package io.moorage.master.explain;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
-import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
 import io.moorage.workload.offer.RoleClaim;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +96,10 @@ final class QuotaCauses {
                 ? Optional.of(new Cause(
                         Cause.Type.QUOTA,
                         "The quota guarantees of other roles hold back %s of the free %s; %s."
-                                .formatted(new Scalar(Math.min(free, owed - own)), text(resource, free), needs(demand, need)),
+                                .formatted(
+                                        new Scalar(Math.min(free, owed - own)),
+                                        text(resource, free),
+                                        needs(demand, need)),
                         "Lower those guarantees or add capacity" + or))
                 : Optional.empty();
     }

@@ -90,7 +90,9 @@ public final class WorkloadCauses {
         if (!report.status().equals("unschedulable")) {
             return Optional.of(new Cause(Cause.Type.STATUS, message, ""));
         }
-        if (!placement.isEmpty() && demand.filter(known -> addsInformation(known, placement.getFirst())).isEmpty()) {
+        if (!placement.isEmpty()
+                && demand.filter(known -> addsInformation(known, placement.getFirst()))
+                        .isEmpty()) {
             return Optional.empty();
         }
         var otherFix = report.row().path("alternativeFix").asText();
@@ -115,7 +117,9 @@ public final class WorkloadCauses {
         }
         var first = new ArrayList<>(causes.subList(0, AGENTS_MAX));
         first.add(new Cause(
-                Cause.Type.AGENT, "More of the workload's agents are out of service.", "List them with 'moor agents'."));
+                Cause.Type.AGENT,
+                "More of the workload's agents are out of service.",
+                "List them with 'moor agents'."));
         return first;
     }
 }

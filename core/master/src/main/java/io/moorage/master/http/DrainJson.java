@@ -1,9 +1,9 @@
 package io.moorage.master.http;
 
-import io.vertx.core.json.JsonArray;
 import io.moorage.engine.state.DrainInfo;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.moorage.master.http;
 
-import io.moorage.master.explain.AgentNames;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
@@ -12,6 +11,7 @@ import io.moorage.engine.explain.ClaimantExplanation.Answers;
 import io.moorage.engine.explain.Decision;
 import io.moorage.engine.explain.Explanation;
 import io.moorage.engine.explain.StarvedNote;
+import io.moorage.master.explain.AgentNames;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.moorage.master.http;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
@@ -18,6 +17,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -101,12 +101,14 @@ public final class ListRoutes {
         var kind = context.pathParam("kind");
         var id = Objects.requireNonNullElse(context.pathParam("*"), "");
         lists.explanation(read, kind, id)
-                .onFailure(failure -> Answers.later(
-                        context, "Cannot explain '%.200s': its plugin is not responding.".formatted(id)))
+                .onFailure(failure ->
+                        Answers.later(context, "Cannot explain '%.200s': its plugin is not responding.".formatted(id)))
                 .onSuccess(found -> found.ifPresentOrElse(
                         json -> send(context, json),
                         () -> Answers.refuse(
-                                context, 404, "No workload of kind '%.200s' has the ID '%.200s'.".formatted(kind, id))));
+                                context,
+                                404,
+                                "No workload of kind '%.200s' has the ID '%.200s'.".formatted(kind, id))));
     }
 
     private static void send(RoutingContext context, ObjectNode json) {

@@ -1,11 +1,11 @@
 package io.moorage.master.http;
 
-import io.moorage.master.explain.AgentNames;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Explanation;
+import io.moorage.master.explain.AgentNames;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
@@ -142,7 +142,9 @@ public final class PendingTickets {
         take(ticket, request -> {
             var state = loop.published().state();
             var sight = authority.sight(Caller.of(request));
-            vertx.executeBlocking(() -> Redaction.of(ExplanationJson.of(explanation, new AgentNames(state)), state, sight), false)
+            vertx.executeBlocking(
+                            () -> Redaction.of(ExplanationJson.of(explanation, new AgentNames(state)), state, sight),
+                            false)
                     .onSuccess(json -> Answers.json(request, 200, json))
                     .onFailure(request::fail);
         });

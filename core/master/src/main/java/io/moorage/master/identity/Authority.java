@@ -354,7 +354,10 @@ public final class Authority {
             // It describes every framework in the role, so the role must be the caller's own.
             case Subject.OfRole of ->
                 sight == Sight.ALL
-                        || (caller.confined() && sight.owns(of.role()) && sight.role(of.role()) && sight.quota(of.role()));
+                        || (caller.confined()
+                                && sight.owns(of.role())
+                                && sight.role(of.role())
+                                && sight.quota(of.role()));
         };
     }
 

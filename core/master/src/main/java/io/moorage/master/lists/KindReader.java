@@ -1,6 +1,5 @@
 package io.moorage.master.lists;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads all rows of a workload kind in small requests, between which its scheduler can do other work. Blocks. */

@@ -1,6 +1,5 @@
 package io.moorage.master.lists;
 
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.state.ClusterState;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Builds the documents of the list routes on worker threads. Each method throws {@link IllegalArgumentException} for an
@@ -108,7 +108,9 @@ public final class Lists {
 
     public Future<ObjectNode> problems(Read read) {
         var query = Problem.LIST.parse(read.parameters);
-        return render(readWorkloads(read), found -> query.page(findProblems(read, found, explainer(read)::explained), Problem::toJson));
+        return render(
+                readWorkloads(read),
+                found -> query.page(findProblems(read, found, explainer(read)::explained), Problem::toJson));
     }
 
     public Future<ObjectNode> changes(Read read) {

@@ -1,6 +1,5 @@
 package io.moorage.master.lists;
 
-import java.util.function.UnaryOperator;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Collects the problems that a viewer may see. */
 final class ProblemFinder {
@@ -171,7 +171,12 @@ final class ProblemFinder {
                 boolean critical =
                         row.status().equals("crashing") || row.status().equals("stuck");
                 problems.add(new Problem(
-                        critical, row.status(), row.subject(), row.title() + title, explain.apply(row).message(), failedAt));
+                        critical,
+                        row.status(),
+                        row.subject(),
+                        row.title() + title,
+                        explain.apply(row).message(),
+                        failedAt));
             }
         }
         return this;

@@ -1,7 +1,5 @@
 package io.moorage.master.lists;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -16,12 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +59,8 @@ public final class WorkloadIndex {
 
     Future<Result> read(Caller caller, Predicate<String> kinds) {
         var reads = new TreeMap<String, Future<List<WorkloadRow>>>();
-        kinds(caller).filter(kinds)
+        kinds(caller)
+                .filter(kinds)
                 .forEach(kind -> reads.put(
                         kind,
                         byKind.computeIfAbsent(kind, this::newCache).get().timeout(WAIT_SECONDS, TimeUnit.SECONDS)));
@@ -74,7 +75,10 @@ public final class WorkloadIndex {
             return Future.succeededFuture(Optional.empty());
         }
         return vertx.executeBlocking(
-                () -> reader(kind).read(id).filter(row -> authority.requester(caller).owns(row.role())), false);
+                () -> reader(kind)
+                        .read(id)
+                        .filter(row -> authority.requester(caller).owns(row.role())),
+                false);
     }
 
     private Stream<String> kinds(Caller caller) {
@@ -108,7 +112,7 @@ public final class WorkloadIndex {
                 kind,
                 request -> send.apply(plugins.answerer(request.path()).orElseThrow(), request)
                         .join());
-        }
+    }
 
     private SnapshotCache<List<WorkloadRow>> newCache(String kind) {
         return new SnapshotCache<>(vertx, reader(kind)::read, rows -> LIFETIME_PER_ROW.multipliedBy(rows.size()));

@@ -55,7 +55,8 @@ class WorkloadCausesTest {
 
         framework.runs("old", framework.offers().getFirst().agentId().equals(node1.id()) ? node1 : node2);
 
-        assertThat(causes("eng", "'alternativeFix':'stop one'," + waiting(2, "")).getFirst())
+        assertThat(causes("eng", "'alternativeFix':'stop one'," + waiting(2, ""))
+                        .getFirst())
                 .contains("limit of 2 cpus and is using 1", "to at least 3")
                 .endsWith(", or stop one.");
     }
@@ -64,7 +65,8 @@ class WorkloadCausesTest {
     void shouldCompareTheWholeGangWithTheLimit() throws IOException {
         quota("eng", 0, 2);
 
-        assertThat(causes("eng", waiting(1, ",'together':{'cpus':3}")).getFirst()).contains("the launch needs 3");
+        assertThat(causes("eng", waiting(1, ",'together':{'cpus':3}")).getFirst())
+                .contains("the launch needs 3");
     }
 
     @Test
@@ -94,7 +96,8 @@ class WorkloadCausesTest {
         assertThat(causes("db", row))
                 .singleElement()
                 .asString()
-                .contains("Agent 'node1' is drained", "'moor reactivate node1'", "the volume and its data are then lost");
+                .contains(
+                        "Agent 'node1' is drained", "'moor reactivate node1'", "the volume and its data are then lost");
 
         scene.submit(new Command.MarkAgentGone(TICKET, node1.id()));
         assertThat(causes("db", row).getFirst()).startsWith("Agent 'node1' was marked gone");
@@ -104,12 +107,22 @@ class WorkloadCausesTest {
     void shouldAdviseMarkGoneForATaskOnALostAgent() throws IOException {
         var row = "'unreachable':{'%s':%b}";
         node1.closeLink();
-        assertThat(causes(scene.state(), "db", "running", row.formatted(node1.id().value(), false)).getFirst())
+        assertThat(causes(
+                                scene.state(),
+                                "db",
+                                "running",
+                                row.formatted(node1.id().value(), false))
+                        .getFirst())
                 .startsWith("Agent 'node1' is disconnected")
                 .endsWith("run 'moor mark-gone node1'.");
 
         scene.advance(Duration.ofHours(1));
-        assertThat(causes(scene.state(), "db", "unhealthy", row.formatted(node1.id().value(), true)).getFirst())
+        assertThat(causes(
+                                scene.state(),
+                                "db",
+                                "unhealthy",
+                                row.formatted(node1.id().value(), true))
+                        .getFirst())
                 .startsWith("Agent 'node1' is unreachable")
                 .endsWith("run 'moor mark-gone node1'; the volume and its data are then lost.");
     }
@@ -164,8 +177,7 @@ class WorkloadCausesTest {
         var row = new ObjectMapper().readTree(("{" + fields + "}").replace('\'', '"'));
         var message = status.equals("unschedulable") ? SHORTAGE : "";
         return new WorkloadCauses(state, Sight.ALL)
-                        .of(new WorkloadCauses.Report(new Role(role), status, message, row, Map.of()))
-                        .stream()
+                .of(new WorkloadCauses.Report(new Role(role), status, message, row, Map.of())).stream()
                         .map(Cause::text)
                         .toList();
     }

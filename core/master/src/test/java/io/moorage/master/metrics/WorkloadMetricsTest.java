@@ -29,6 +29,7 @@ class WorkloadMetricsTest {
 
     private static WorkloadRow row(String id, String status, String lastResult) {
         var details = JsonText.object().put("lastResult", lastResult);
-        return new WorkloadRow("cron", id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of(), JsonText.object());
+        return new WorkloadRow(
+                "cron", id, Role.DEFAULT, status, "", 0, 0, JsonText.object(), details, List.of(), JsonText.object());
     }
 }

@@ -141,9 +141,7 @@ final class GangPlanner {
         return reason == null
                 ? Verdict.YES
                 : new Verdict.No(
-                        Verdict.Reason.CONSTRAINT,
-                        "agent %s %s".formatted(offer.label(), reason),
-                        EXCLUDED_MISSING);
+                        Verdict.Reason.CONSTRAINT, "agent %s %s".formatted(offer.label(), reason), EXCLUDED_MISSING);
     }
 
     private static Verdict checkPorts(Work work, AgentOffer offer) {
@@ -153,10 +151,7 @@ final class GangPlanner {
                 : new Verdict.No(
                         Verdict.Reason.PORTS,
                         "agent %s offers %d ports, but the task needs %d"
-                                .formatted(
-                                        offer.label(),
-                                        free,
-                                        work.member().ports()));
+                                .formatted(offer.label(), free, work.member().ports()));
     }
 
     /** Starts at a random port, so that a relaunch avoids a port that is still closing or that another program uses. */

@@ -1,21 +1,20 @@
 package io.moorage.workload.gang;
 
-import io.moorage.workload.volume.VolumeBinding;
-import io.moorage.workload.offer.PlacementNeeds;
-import io.moorage.workload.offer.Sizes;
-import java.util.TreeMap;
-import io.moorage.api.Resources;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
+import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.PlacementNeeds;
+import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeBinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The waiting gangs of one role. They take turns at holding offers. */

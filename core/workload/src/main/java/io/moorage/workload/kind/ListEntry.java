@@ -1,13 +1,13 @@
 package io.moorage.workload.kind;
 
-import io.moorage.workload.offer.Verdict;
-import io.moorage.workload.offer.Sizes;
-import io.moorage.api.AgentId;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.OfferLedger;
+import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.offer.Verdict;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.moorage.workload.kind;
 
-import java.util.HashSet;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
@@ -13,8 +11,10 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.WaitingWork;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A builder for the report on one workload that the CLI and the web UI show. */

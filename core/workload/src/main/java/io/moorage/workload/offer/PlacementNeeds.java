@@ -22,6 +22,4 @@ public record PlacementNeeds(
         constraints = List.copyOf(constraints);
         volumeAgents = List.copyOf(volumeAgents);
     }
-
-    
 }

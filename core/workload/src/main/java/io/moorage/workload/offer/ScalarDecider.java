@@ -52,8 +52,8 @@ public final class ScalarDecider<W> implements Decider<W> {
                 : new Verdict.No(
                         reason,
                         // Concatenated, because a full cluster builds this for every pair of workload and agent.
-                        "agent " + offer.label() + " offers " + new Scalar(free) + " " + unit
-                                + ", but the task needs " + need,
+                        "agent " + offer.label() + " offers " + new Scalar(free) + " " + unit + ", but the task needs "
+                                + need,
                         1 - (double) free / need.thousandths());
     }
 }

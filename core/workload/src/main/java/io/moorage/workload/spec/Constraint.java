@@ -1,8 +1,8 @@
 package io.moorage.workload.spec;
 
-import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.api.Experimental;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.workload.offer.BoundedPattern;
 import java.util.Optional;
 

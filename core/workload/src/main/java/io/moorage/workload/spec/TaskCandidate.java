@@ -104,10 +104,7 @@ public final class TaskCandidate {
                 return new Verdict.No(
                         Verdict.Reason.CONSTRAINT,
                         "agent %s does not meet constraint '%s': %s"
-                                .formatted(
-                                        offer.label(),
-                                        constraint,
-                                        cause(constraint, found, groups)));
+                                .formatted(offer.label(), constraint, cause(constraint, found, groups)));
             }
         }
         return Verdict.YES;

@@ -1,10 +1,10 @@
 package io.moorage.workload.spec;
 
-import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
+import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import java.util.List;

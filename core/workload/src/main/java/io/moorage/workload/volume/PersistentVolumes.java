@@ -1,6 +1,5 @@
 package io.moorage.workload.volume;
 
-import io.moorage.workload.offer.AgentLabel;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.Filters;
@@ -8,7 +7,6 @@ import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
@@ -16,6 +14,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.OfferRound;
@@ -256,8 +255,7 @@ public final class PersistentVolumes {
         return new Verdict.No(
                 Verdict.Reason.DISK,
                 "agent %s offers no suitable %s disk with %d MiB for volume '%s'"
-                        .formatted(
-                                offer.label(), missing.type(), missing.sizeMib(), missing.containerPath()));
+                        .formatted(offer.label(), missing.type(), missing.sizeMib(), missing.containerPath()));
     }
 
     private static String unavailable(VolumeBinding binding) {

@@ -2,10 +2,6 @@ package io.moorage.workload.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.StatusSource;
-import io.moorage.api.TaskState;
-import io.moorage.api.TaskId;
-import io.moorage.api.TaskStatus;
 import io.moorage.api.AgentId;
 import io.moorage.api.Disk;
 import io.moorage.api.FrameworkId;
@@ -18,6 +14,10 @@ import io.moorage.api.Resource;
 import io.moorage.api.ResourceKind;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.StatusSource;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerCall;

@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
@@ -14,6 +13,7 @@ import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.OfferLedgers;
+import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.WaitingWork;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,7 +138,10 @@ final class JobQueue {
     }
 
     PlacementNeeds needs(Job job) {
-        return gangs.placer().explain(job.id()).map(WaitingWork::needs).orElseGet(job.definition().spec()::placementNeeds);
+        return gangs.placer()
+                .explain(job.id())
+                .map(WaitingWork::needs)
+                .orElseGet(job.definition().spec()::placementNeeds);
     }
 
     /** Returns why the last offers did not suit a job. */

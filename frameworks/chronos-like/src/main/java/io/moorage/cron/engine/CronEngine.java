@@ -76,7 +76,8 @@ public final class CronEngine {
     /** Returns whether a run would start if an offer matched. */
     public boolean awaitsOffer(Job job, Instant now) {
         return state.runs(job.name()).stream()
-                .anyMatch(run -> state.queue().count(run) > 0 && !run.notBefore().isAfter(now));
+                .anyMatch(
+                        run -> state.queue().count(run) > 0 && !run.notBefore().isAfter(now));
     }
 
     /** What of a job waits for offers. */
@@ -90,7 +91,7 @@ public final class CronEngine {
                 state.ledgers().of(job.definition().demand()),
                 explain(job, now),
                 job.definition().spec().secrets().names(),
- job.definition().spec().placementNeeds());
+                job.definition().spec().placementNeeds());
     }
 
     /** Why a job is as it is, in sentences. */

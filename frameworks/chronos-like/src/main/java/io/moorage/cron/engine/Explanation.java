@@ -1,8 +1,8 @@
 package io.moorage.cron.engine;
 
-import io.moorage.workload.offer.AgentLabel;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Trigger;
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class Explanation {
                     .formatted(
                             instance.unreachableSince().get(),
                             Deadlines.of(state, instance).orElseThrow(),
- AgentLabel.suffix(instance.agentId()));
+                            AgentLabel.suffix(instance.agentId()));
         }
         if (instance.stopping().isPresent()) {
             return " and is being killed";

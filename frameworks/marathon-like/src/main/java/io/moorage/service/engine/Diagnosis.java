@@ -1,12 +1,12 @@
 package io.moorage.service.engine;
 
-import io.moorage.workload.offer.Verdict.Reason;
-import java.time.Duration;
-import java.util.Comparator;
 import io.moorage.api.HealthResult;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.workload.offer.OfferLedger;
+import io.moorage.workload.offer.Verdict.Reason;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,8 +28,7 @@ final class Diagnosis {
                 .filter(one -> !one.version().isBefore(app.configVersion()))
                 .limit(1)
                 .map(Exit::sentence);
-        var offers =
-                ledger.stream()
+        var offers = ledger.stream()
                 .flatMap(known -> known.sentences().stream().map(miss -> shortage(app, known) + miss))
                 .limit(1);
         var causes = Stream.of(failingChecks(app, state.instances(app.id())).stream(), exit, offers)

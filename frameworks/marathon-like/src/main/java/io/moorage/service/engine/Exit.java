@@ -1,10 +1,10 @@
 package io.moorage.service.engine;
 
-import io.moorage.workload.offer.AgentLabel;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.workload.offer.AgentLabel;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -38,7 +38,8 @@ public record Exit(
 
     public String sentence() {
         var how = exit.map(Exit::describe).orElse("terminated in state " + state);
-        var ending = failedHealthCheck() ? "was k" + text().substring(1) : how + (message.isEmpty() ? "" : ": " + text());
+        var ending =
+                failedHealthCheck() ? "was k" + text().substring(1) : how + (message.isEmpty() ? "" : ": " + text());
         return "Task '%s' on agent %s %s.".formatted(taskId.value(), AgentLabel.of(agentId, host), ending);
     }
 

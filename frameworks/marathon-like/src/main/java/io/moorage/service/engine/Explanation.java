@@ -54,7 +54,7 @@ public record Explanation(
             sentences.add("%s still on an earlier version.".formatted(instancesAre(outdated)));
         }
         sentences.addAll(Diagnosis.failingChecks(app, instances));
-        
+
         long stopping = instances.stream().filter(Instance::stopping).count();
         if (stopping > 0) {
             sentences.add(
@@ -71,7 +71,8 @@ public record Explanation(
                 : delay.filter(d -> !d.backoff().due(now));
         pending.ifPresent(d -> sentences.add(d.backoff().decide(now).sentence()));
         ledger.ifPresent(l -> addOffers(sentences, l, waiting, pending.isPresent()));
-        Diagnosis.currentExit(app, instances, history, pending.isPresent()).ifPresent(exit -> sentences.add(exit.sentence()));
+        Diagnosis.currentExit(app, instances, history, pending.isPresent())
+                .ifPresent(exit -> sentences.add(exit.sentence()));
         return new Explanation(
                 waiting,
                 pending.map(LaunchDelay::notBefore),

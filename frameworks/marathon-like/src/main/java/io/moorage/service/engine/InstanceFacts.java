@@ -1,6 +1,5 @@
 package io.moorage.service.engine;
 
-import java.util.List;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
@@ -8,6 +7,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.task.InstanceListener;
+import java.util.List;
 import java.util.Optional;
 
 /** What facts about instances mean for their apps. */
@@ -36,7 +36,9 @@ final class InstanceFacts implements InstanceListener<Instance> {
             reached = reached.withDetails(reached.details().withHealth(status.healthResults()));
         }
         // A pod keeps the results of its latest failing container, for the explanation.
-        if (instance.isPod() && (status.healthy().equals(Optional.of(false)) || reached.healthy().orElse(false))) {
+        if (instance.isPod()
+                && (status.healthy().equals(Optional.of(false))
+                        || reached.healthy().orElse(false))) {
             reached = reached.withDetails(
                     reached.details().withHealth(reached.healthy().orElse(false) ? List.of() : status.healthResults()));
         }
@@ -118,7 +120,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
                         status.state(),
                         status.exit(),
                         killedAsUnhealthy(app.get(), instance, status)
-                                ? Exit.healthCheckMessage(Diagnosis.healthFailure(instance).orElse(""))
+                                ? Exit.healthCheckMessage(
+                                        Diagnosis.healthFailure(instance).orElse(""))
                                 : status.message(),
                         status.timestamp()));
         // A deployment that is on hold launches the previous version, which must back off too.

@@ -24,12 +24,13 @@ final class PortsDecider implements Decider<Candidate> {
                 var advice = app.lifecycle().upgrade().minimumHealthCapacity() == 0
                         ? ""
                         : "; set upgradeStrategy.minimumHealthCapacity to 0 to stop the old instance first";
-                return no("the app's old instance holds port %d on agent %s%s"
-                        .formatted(port, offer.label(), advice));
+                return no("the app's old instance holds port %d on agent %s%s".formatted(port, offer.label(), advice));
             }
         }
         if (!missing.isEmpty()) {
-            return no("agent %s does not offer port %s; it offers %s".formatted(offer.label(),
+            return no("agent %s does not offer port %s; it offers %s"
+                    .formatted(
+                            offer.label(),
                             String.join(
                                     ", ", missing.stream().map(String::valueOf).toList()),
                             offered));

@@ -1,19 +1,18 @@
 package io.moorage.service.engine;
 
-import io.moorage.workload.volume.VolumeSpec;
-import io.moorage.workload.offer.AttributeConstraint;
-import io.moorage.workload.offer.PlacementNeeds;
-import io.moorage.workload.offer.Sizes;
-import java.util.Optional;
-import io.moorage.api.AgentId;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.AttributeConstraint;
+import io.moorage.workload.offer.PlacementNeeds;
+import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
 import io.moorage.workload.volume.VolumeRequest;
+import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;

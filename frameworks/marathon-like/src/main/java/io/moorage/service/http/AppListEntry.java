@@ -1,7 +1,5 @@
 package io.moorage.service.http;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.moorage.api.TaskState;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.Deployment;
@@ -11,12 +9,13 @@ import io.moorage.service.engine.LaunchDelay;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.ListEntry.Status;
-import io.moorage.workload.offer.WaitingWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the list row of an app or pod. */
 record AppListEntry(ServiceEngine engine, App app, Instant now) {
@@ -66,10 +65,10 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         return crash(ready)
                 .map(exit -> entry.status(Status.CRASHING, exit.sentence()))
                 .or(() -> deployment().flatMap(Deployment::failure).map(cause -> entry.status(Status.STUCK, cause)))
-                .or(() -> unplaced() ? Optional.of(entry.unschedulable(engine.waitingWork(app, List.of()))) : Optional.empty())
-                .or(() -> unhealthy > 0
-                        ? Optional.of(entry.status(Status.UNHEALTHY, failures()))
-                        : Optional.empty());
+                .or(() -> unplaced()
+                        ? Optional.of(entry.unschedulable(engine.waitingWork(app, List.of())))
+                        : Optional.empty())
+                .or(() -> unhealthy > 0 ? Optional.of(entry.status(Status.UNHEALTHY, failures())) : Optional.empty());
     }
 
     private ListEntry withProgress(ListEntry entry, int ready) {
@@ -80,7 +79,8 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
             }
             return deployment.get().step(app.id()).canary()
                             && engine.progress(app.id()).reached()
-                    ? entry.column("phase", "awaiting promotion").status(Status.PAUSED, "The canaries are ready for promotion.")
+                    ? entry.column("phase", "awaiting promotion")
+                            .status(Status.PAUSED, "The canaries are ready for promotion.")
                     : entry.status(Status.DEPLOYING, failures());
         }
         if (ready >= desired()) {
@@ -120,8 +120,8 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         var instances = engine.state().instances(app.id());
         instances.stream()
                 .filter(instance -> instance.unreachable() || !engine.settled(instance))
-                .forEach(instance ->
-                        entry.unreachable(instance.agentId(), instance.details().bindingId().isPresent()));
+                .forEach(instance -> entry.unreachable(
+                        instance.agentId(), instance.details().bindingId().isPresent()));
         if (engine.ledger(app.id()).isPresent() && delayedUntil().isEmpty()) {
             entry.waiting(engine.waitingWork(app, List.of()), unplaced());
             if (app.definition().lifecycle().upgrade().minimumHealthCapacity() > 0
@@ -133,7 +133,8 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
 
     private boolean unplaced() {
         return engine.ledger(app.id())
-                .filter(ledger -> ListEntry.overdue(ledger, now) && delayedUntil().isEmpty())
+                .filter(ledger ->
+                        ListEntry.overdue(ledger, now) && delayedUntil().isEmpty())
                 .isPresent();
     }
 
@@ -147,8 +148,6 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
     private Optional<Instant> delayedUntil() {
         return engine.delay(app, now).map(LaunchDelay::notBefore).filter(at -> !ListEntry.overdue(at, now));
     }
-
-    
 
     private Optional<Deployment> deployment() {
         return engine.state().deploymentOf(app.id());
