@@ -26,9 +26,6 @@ await() {
 
 api() { curl --silent --fail --header content-type:application/json "$MASTER$1" "${@:2}"; }
 
-# The master restarts a plugin whose first callback is too slow on the emulated CPU, and responds with 503 meanwhile.
-change_app() { api "/v2/apps/$agent-$1?force=true" --retry 60 --retry-delay 5 --output /dev/null "${@:2}"; }
-
 reports() { [[ $(api "$1") =~ $2 ]]; }
 
 start_master() {
@@ -50,7 +47,7 @@ configure_agent() {
 start_task() {
   local pipe=/data/$agent-$1
   mkfifo -m 666 "$pipe"
-  change_app "$1" --request PUT --data "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32,
+  api /v2/apps --output /dev/null --data "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32,
     \"cmd\": \"exec sh -s $agent-$1 0<>$pipe\", \"constraints\": [[\"hostname\", \"CLUSTER\", \"$agent\"]]}"
   await pid_of "$1"
   await reports "/v2/apps/$agent-$1" '"tasksRunning":1'
@@ -66,6 +63,6 @@ cgroup_of() { sed 's|^0::|/sys/fs/cgroup|' "/proc/$(pid_of "$1")/cgroup"; }
 delete_task() {
   local cgroup
   cgroup=$(cgroup_of "$1")
-  change_app "$1" --request DELETE
+  api "/v2/apps/$agent-$1?force=true" --output /dev/null --request DELETE
   await test ! -e "$cgroup"
 }
