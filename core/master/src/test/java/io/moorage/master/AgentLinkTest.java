@@ -1,5 +1,7 @@
 package io.moorage.master;
 
+import java.nio.file.Files;
+import io.moorage.endpoints.ProcessLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Filters;
@@ -157,6 +159,27 @@ class AgentLinkTest {
         assertThat(told.message())
                 .as("from when its link was closed it would be less")
                 .containsPattern("not responded for (?!2 )\\d+ s");
+    }
+
+    @Test
+    void shouldWarnOnceThatAnAgentIsUnreachable(@TempDir Path directory) throws IOException {
+        try (var log = ProcessLog.into(directory.resolve("master.log"))) {
+            // given
+            var agent = FakeAgent.registered(master.port(), "lost-host", Resources.of(1, 128, 10));
+            framework.awaitUpdate("task-1", TaskState.TASK_RUNNING);
+
+            // when
+            agent.close();
+            framework.awaitUpdate("task-1", TaskState.TASK_LOST);
+            master.close();
+
+            // then
+            assertThat(Files.readAllLines(log.file().orElseThrow()))
+                    .filteredOn(line -> line.contains("WARN") && line.contains("lost-host"))
+                    .singleElement()
+                    .asString()
+                    .contains("marked unreachable", "moor mark-gone");
+        }
     }
 
     @Test

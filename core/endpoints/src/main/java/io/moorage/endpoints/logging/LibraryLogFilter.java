@@ -42,6 +42,7 @@ public final class LibraryLogFilter extends TurboFilter {
             new Rule("io.vertx.core.net.", LOST_CONNECTION, Level.INFO),
             new Rule("io.vertx.core.http.", LOST_CONNECTION, Level.INFO),
             new Rule("io.vertx.", "^Unhandled exception.*(" + LOST_CONNECTION + ")", Level.INFO),
+            new Rule("io.vertx.core.http.", "^Connection evicted", Level.DEBUG),
             // A result arrived after its event loop was shut down.
             new Rule("io.netty.", "event executor terminated|Event loop shut down", Level.DEBUG));
 

@@ -10,20 +10,16 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides when a member has sent no heartbeat for too long. Unlike Hazelcast's own timeout, it ignores pauses of this
- * process, and grows after late heartbeats and after the return of a member that it gave up. Thread-safe.
+ * process, and grows after late heartbeats and after a member joins: that member has a cold JVM, or was dropped needlessly. Thread-safe.
  */
 final class HeartbeatTimeout {
     static final long CHECK_MILLIS = 250;
     static final long INTERVAL_MILLIS = 1_000;
     static final long TIMEOUT_MILLIS = 7_000;
 
-    /** A member that is back this soon was probably only slow. */
-    private static final long RETURN_MILLIS = 30_000;
-
     private final LongSupplier nanoTime;
     private final PauseBackoff backoff;
     private final Map<String, Silence> members = new HashMap<>();
-    private final Map<String, Long> expiredAtMillis = new HashMap<>();
     private long checkedMillis;
 
     private record Silence(long lastHeartbeat, long millis) {}
@@ -47,13 +43,11 @@ final class HeartbeatTimeout {
             backoff.observe(elapsed - CHECK_MILLIS);
         }
         members.keySet().retainAll(heartbeats.keySet());
-        expiredAtMillis.values().removeIf(at -> now - at > RETURN_MILLIS);
         var expired = new ArrayList<String>();
         heartbeats.forEach((member, heartbeat) -> {
             long silence = silence(member, heartbeat, Math.min(elapsed, 2 * CHECK_MILLIS));
             if (silence >= TIMEOUT_MILLIS + extensionMillis()) {
                 expired.add(member);
-                expiredAtMillis.put(member, now);
                 silence = 0;
             }
             members.put(member, new Silence(heartbeat, silence));
@@ -66,11 +60,7 @@ final class HeartbeatTimeout {
         if (before != null && before.lastHeartbeat() == heartbeat) {
             return before.millis() + elapsedMillis;
         }
-        if (expiredAtMillis.remove(member) != null) {
-            backoff.observe(PauseBackoff.MILLIS_MAX);
-        } else if (before != null) {
-            backoff.observe(before.millis() - INTERVAL_MILLIS);
-        }
+        backoff.observe(before == null ? PauseBackoff.MILLIS_MAX : before.millis() - INTERVAL_MILLIS);
         return 0;
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.grid.hazelcast;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
 import com.hazelcast.instance.impl.Node;
@@ -23,6 +25,8 @@ import java.util.stream.Collectors;
  * hook for this, so these are Hazelcast's internal classes: run {@code SharedGridTest} after changing its version.
  */
 final class TransportNodeContext extends DefaultNodeContext {
+    private static final Logger LOG = LoggerFactory.getLogger(TransportNodeContext.class);
+
     private final GridTransport transport;
     private final HeartbeatTimeout timeout = new HeartbeatTimeout(System::nanoTime);
 
@@ -51,7 +55,7 @@ final class TransportNodeContext extends DefaultNodeContext {
             // A merge is expensive, so a starved member looks for one less often.
             @Override
             public void searchForOtherClusters() {
-                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - searchedNanos) >= timeout.extensionMillis()) {
+                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - searchedNanos) >= timeout.extensionMillis() / 2) {
                     super.searchForOtherClusters();
                     searchedNanos = System.nanoTime();
                 }
@@ -75,6 +79,7 @@ final class TransportNodeContext extends DefaultNodeContext {
         others.forEach((address, member) ->
                 heartbeats.put(address, cluster.getClusterHeartbeatManager().getLastHeartbeatTime(member)));
         for (var address : timeout.expired(heartbeats)) {
+            LOG.info("Grid member {} has stopped sending heartbeats.", address);
             cluster.suspectMember(others.get(address), "No heartbeat.", true);
         }
     }

@@ -12,7 +12,13 @@ class HeartbeatTimeoutTest {
     private final HeartbeatTimeout timeout = new HeartbeatTimeout(() -> millis * 1_000_000);
 
     @BeforeEach
-    void beat() {
+    void runIdle() {
+        while (millis < 600_000) {
+            beat();
+        }
+    }
+
+    private void beat() {
         heartbeat++;
         assertThat(check()).isFalse();
     }
@@ -40,7 +46,7 @@ class HeartbeatTimeoutTest {
     }
 
     @Test
-    void shouldWaitLongerAfterAMemberThatItGaveUpReturns() {
+    void shouldWaitLongerAfterAMemberJoins() {
         millisUntilExpiry();
         timeout.expired(Map.of());
         beat();
