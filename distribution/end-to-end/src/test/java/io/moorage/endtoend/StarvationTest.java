@@ -26,12 +26,14 @@ class StarvationTest {
         private static final List<Integer> MASTERS = FaultNetwork.MASTERS;
         private static final double CORES = 0.16;
 
+        private final FaultNetwork network;
         private final FaultCluster cluster;
         private final FaultClient client;
         private int writes;
 
         private Driver(Path home, String namespacePrefix) throws Exception {
-            cluster = new FaultCluster(home, new FaultNetwork(namespacePrefix));
+            network = new FaultNetwork(namespacePrefix);
+            cluster = new FaultCluster(home, network);
             client = cluster.start();
         }
 
@@ -40,6 +42,7 @@ class StarvationTest {
             DriverProcess.cleanUpOnExit();
             var driver = new Driver(Path.of(arguments[0]), arguments[1]);
             driver.starve(Path.of(arguments[2]));
+            driver.partition();
             driver.loseTheQuorum();
             assertThat(driver.lines(" ERROR ")).isEmpty();
             assertThat(driver.lines("Stopped plugin")).isEmpty();
@@ -88,6 +91,15 @@ class StarvationTest {
             }
         }
 
+        /** The extended timeouts delay the replacement of a silent leader, but do not prevent it. */
+        private void partition() throws Exception {
+            int isolated = client.leader(MASTERS);
+            network.isolate(isolated);
+            client.leader(FaultNetwork.others(isolated));
+            network.heal();
+            write();
+        }
+
         /** The extended timeouts must not delay the election after a crash, and the last master still has metrics. */
         private void loseTheQuorum() throws Exception {
             int crashed = client.leader(MASTERS);
@@ -102,7 +114,7 @@ class StarvationTest {
             cluster.master(last).signal("STOP"); // so that it cannot take over
             cluster.master(stopped).stop();
             cluster.master(last).signal("CONT");
-            FaultCluster.await("a standby without a copy serves metrics", () -> client.send(last, "GET", "/metrics", "")
+            FaultCluster.await("a standby without a copy serves metrics", () -> client.send(last, "GET", "/metrics/prometheus", "")
                     .body()
                     .contains("\nmoorage_standby_current 0"));
         }
