@@ -1,7 +1,5 @@
 package io.moorage.master;
 
-import java.nio.file.Files;
-import io.moorage.endpoints.ProcessLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Filters;
@@ -11,9 +9,11 @@ import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.endpoints.ProcessLog;
 import io.moorage.link.LinkProtocol;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

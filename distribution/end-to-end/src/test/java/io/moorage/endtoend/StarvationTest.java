@@ -18,7 +18,8 @@ class StarvationTest {
     @Test
     void shouldBeSlowButStable(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
         // The driver's network namespace has a /sys without cgroups.
-        var cgroups = "/proc/%d/root/sys/fs/cgroup".formatted(ProcessHandle.current().pid());
+        var cgroups =
+                "/proc/%d/root/sys/fs/cgroup".formatted(ProcessHandle.current().pid());
         DriverProcess.run(Driver.class, home, List.of(cgroups));
     }
 
@@ -51,9 +52,11 @@ class StarvationTest {
 
         @SuppressWarnings("try") // the quotas apply while they are open
         private void starve(Path cgroups) throws Exception {
-            FaultCluster.await("the grid is whole", () -> client.get(client.leader(MASTERS), "/moorage/v1/grid")
-                    .filter(grid -> grid.path("members").asInt() == MASTERS.size())
-                    .isPresent());
+            FaultCluster.await(
+                    "the grid is whole",
+                    () -> client.get(client.leader(MASTERS), "/moorage/v1/grid")
+                            .filter(grid -> grid.path("members").asInt() == MASTERS.size())
+                            .isPresent());
             int elections = lines("is now the leader").size();
             int splits = lines("left the grid").size();
             try (var first = new CpuQuota(cgroups, cluster.master(0).pid(), CORES);
@@ -85,9 +88,10 @@ class StarvationTest {
         private void write() {
             var app = "{\"cmd\": \"true\", \"instances\": 0, \"labels\": {\"write\": \"%d\"}}".formatted(++writes);
             for (int master : MASTERS) {
-                FaultCluster.await("master " + master + " accepts a write", () -> client.send(
-                                master, "PUT", "/v2/apps/starved?force=true", app)
-                        .ok());
+                FaultCluster.await(
+                        "master " + master + " accepts a write",
+                        () -> client.send(master, "PUT", "/v2/apps/starved?force=true", app)
+                                .ok());
             }
         }
 
@@ -114,9 +118,11 @@ class StarvationTest {
             cluster.master(last).signal("STOP"); // so that it cannot take over
             cluster.master(stopped).stop();
             cluster.master(last).signal("CONT");
-            FaultCluster.await("a standby without a copy serves metrics", () -> client.send(last, "GET", "/metrics/prometheus", "")
-                    .body()
-                    .contains("\nmoorage_standby_current 0"));
+            FaultCluster.await(
+                    "a standby without a copy serves metrics",
+                    () -> client.send(last, "GET", "/metrics/prometheus", "")
+                            .body()
+                            .contains("\nmoorage_standby_current 0"));
         }
 
         private List<String> lines(String text) {

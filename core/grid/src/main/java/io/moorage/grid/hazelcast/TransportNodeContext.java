@@ -1,7 +1,5 @@
 package io.moorage.grid.hazelcast;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
 import com.hazelcast.instance.impl.Node;
@@ -19,6 +17,8 @@ import java.util.HashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes a member find, reach and admit its peers through a {@link GridTransport}. The community edition has no public
