@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.moorage.cli.client.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Tag("faults")
 class TaskDiskTest {
-    private static final String BATCH = "/moorage/v1/batch";
     private static final String WRITE_DATA = "while :; do head -c 20000000 /dev/zero >> data; sleep 1; done";
 
     @Test
@@ -92,21 +90,21 @@ class TaskDiskTest {
 
     @Test
     @Tag("root")
-    void shouldTreatFewInodesAsDiskPressure(@TempDir Path disk) throws Exception {
+    void shouldTreatFewInodesAsDiskPressure(@TempDir Path disk, @TempDir Path counter) throws Exception {
         assumeTrue(
-                shell(disk, "mount -t tmpfs -o size=2g,nr_inodes=500 tmpfs \"$PWD\"") == 0, "Mounting requires root.");
+                shell(disk, "mount -t tmpfs -o size=2g,nr_inodes=200 tmpfs \"$PWD\"") == 0, "Mounting requires root.");
         try (var machine = new OneMachine(Optional.of(disk), "--runtime=process")) {
-            // when a burst of tasks needs several times the inodes of the disk
-            machine.client
-                    .post(BATCH, Optional.of(Json.read("{\"id\":\"many\",\"array\":400,\"command\":\"true\"}")))
-                    .orFail("Cannot submit the job.", "");
+            // when short tasks need several times the inodes of the disk
+            var runs = counter.resolve("runs").toFile();
+            machine.post("""
+                    {"id": "many", "cmd": "echo >>%s", "instances": 8, "cpus": 0.1, "mem": 32,
+                     "backoffSeconds": 0, "backoffFactor": 1}
+                    """.formatted(runs));
 
             // then
-            machine.await(
-                    "all have succeeded",
-                    () -> Optional.of(
-                                    machine.json(BATCH + "/many").path("state").asText())
-                            .filter("succeeded"::equalsIgnoreCase));
+            machine.await("100 have run", () -> Optional.of(runs.length()).filter(count -> count >= 100));
+            assertThat(machine.json("/v2/apps/many").toString()).doesNotContain("No space left");
+            assertThat(machine.client.delete("/v2/apps/many?force=true").ok()).isTrue();
 
             // when one task keeps creating files
             start(machine, "creator", "while :; do i=$((i+1)); true >f$i || sleep 1; done");
