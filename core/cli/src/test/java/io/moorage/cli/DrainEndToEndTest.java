@@ -95,7 +95,7 @@ class DrainEndToEndTest {
         up.start("--agents", "2");
 
         // then
-        var name = id.substring(id.lastIndexOf('-') + 1); // both agents have the same hostname
+        var name = agent(id).path("hostname").asText();
         assertThat(drain.output()).contains("Agent '%s' is draining.".formatted(name));
         assertThat(terminal.run("drain", id, "--grace", "2s").output())
                 .contains("Agent '%s' is drained.".formatted(name));
