@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * How much longer a failure detector waits after it has seen pauses: of its own process, or of a peer that was silent
- * and then responded again. Thread-safe.
+ * and then responded again. Not thread-safe.
  */
 public final class PauseBackoff {
     /** The largest extension. A longer silence is an outage that no extension would have bridged, and is ignored. */
@@ -30,7 +30,7 @@ public final class PauseBackoff {
     }
 
     /** Records a pause that has ended. */
-    public synchronized void observe(long pauseMillis) {
+    public void observe(long pauseMillis) {
         long wanted = Math.min(MILLIS_MAX, FACTOR * (pauseMillis - TOLERATED_MILLIS));
         if (pauseMillis <= MILLIS_MAX && wanted >= extensionMillis()) {
             peakMillis = wanted;
@@ -39,7 +39,7 @@ public final class PauseBackoff {
     }
 
     /** Stays level for two minutes after a pause, then halves every 30 seconds. */
-    public synchronized long extensionMillis() {
+    public long extensionMillis() {
         long decaying = Math.max(0, nanoTime.getAsLong() - peakNanos - HOLD_NANOS);
         return (long) (peakMillis * Math.pow(0.5, decaying / HALF_LIFE_NANOS));
     }

@@ -64,7 +64,7 @@ final class HeartbeatTimeout {
         return 0;
     }
 
-    long extensionMillis() {
+    synchronized long extensionMillis() {
         return backoff.extensionMillis();
     }
 
