@@ -17,6 +17,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.TaskUsage;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public sealed interface ToMaster extends LinkMessage {
      * @param converted what operations had made of its resources when it last heard of it; the info has them as configured
      * @param drain as it last heard of it; present while it drains
      * @param tasks all that the agent knows of, terminal ones too while their last update is not acknowledged
+     * @param nonce a random number of the agent's process, present while it has no ID; a repeated attempt gets the same ID
      */
     @TypeName("Register")
     record Register(
@@ -50,7 +52,8 @@ public sealed interface ToMaster extends LinkMessage {
             Resources converted,
             Optional<DrainConfig> drain,
             List<ReportedTask> tasks,
-            @Requires("executors") List<RunningExecutor> executors)
+            @Requires("executors") List<RunningExecutor> executors,
+            @Compatible("An older master assigns a new ID at each attempt.") Optional<Long> nonce)
             implements ToMaster {
         /** Creates the registration of an agent without custom executors. */
         public Register(
@@ -62,7 +65,7 @@ public sealed interface ToMaster extends LinkMessage {
                 Resources converted,
                 Optional<DrainConfig> drain,
                 List<ReportedTask> tasks) {
-            this(agentId, clusterId, bootId, info, agentVersion, converted, drain, tasks, List.of());
+            this(agentId, clusterId, bootId, info, agentVersion, converted, drain, tasks, List.of(), Optional.empty());
         }
 
         public Register(
@@ -81,6 +84,7 @@ public sealed interface ToMaster extends LinkMessage {
             drain = drain == null ? Optional.empty() : drain;
             tasks = List.copyOf(tasks);
             executors = executors == null ? List.of() : List.copyOf(executors);
+            nonce = nonce == null ? Optional.empty() : nonce;
         }
     }
 

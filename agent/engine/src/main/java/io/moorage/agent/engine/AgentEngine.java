@@ -73,7 +73,7 @@ public final class AgentEngine {
         this.entropy.add(entropy);
         var turn = new Turn(image, now, this.entropy, config.info().ip());
         switch (input) {
-            case AgentInput.Started started -> start(turn, started.bootId());
+            case AgentInput.Started started -> start(turn, started.bootId(), entropy);
             case AgentInput.LinkOpened opened -> linkOpened(turn, opened.linkId());
             case AgentInput.LinkClosed closed -> linkClosed(closed.linkId());
             case AgentInput.FromMaster said -> fromMaster(turn, said);
@@ -124,11 +124,12 @@ public final class AgentEngine {
         return session.registered();
     }
 
-    private void start(Turn turn, String newBootId) {
+    private void start(Turn turn, String newBootId, long entropy) {
         if (bootId.isPresent()) {
             throw new IllegalStateException("Started was received more than once.");
         }
         bootId = Optional.of(newBootId);
+        session.start(entropy);
         var resources = config.info().resources();
         if (turn.image().agentVersion() == 0 || !turn.image().resources().equals(resources)) {
             turn.journal(new JournalRecord.ResourcesStated(turn.image().agentVersion() + 1, resources));

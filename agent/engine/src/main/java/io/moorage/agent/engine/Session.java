@@ -30,6 +30,7 @@ final class Session {
     private final List<ToMaster> corrections = new ArrayList<>();
     private final TaskList taskList;
     private AgentInfo info;
+    private Optional<Long> nonce = Optional.empty();
     private Phase phase = Phase.CLOSED;
     private OptionalLong linkId = OptionalLong.empty();
 
@@ -41,7 +42,7 @@ final class Session {
     /** Returns whether the link was closed: a master receives the agent's description only when it registers. */
     boolean advertise(Turn turn, UnaryOperator<AgentInfo> change) {
         var changed = change.apply(info);
-        boolean outdated = !changed.equals(info) && (phase == Phase.LISTED || phase == Phase.REGISTERED);
+        boolean outdated = !changed.equals(info) && sentLastRegistration(turn);
         info = changed;
         if (outdated) {
             close(turn, "Registering again because the agent's runtimes or plugins changed.");
@@ -52,11 +53,20 @@ final class Session {
     /** Returns whether the link was closed: a master receives the resources only when the agent registers. */
     boolean advertiseResources(Turn turn) {
         info = info.with(turn.image().resources());
-        boolean outdated = phase == Phase.LISTED || phase == Phase.REGISTERED;
+        boolean outdated = sentLastRegistration(turn);
         if (outdated) {
             close(turn, "Registering again because the agent's resources changed to %s.".formatted(info.resources()));
         }
         return outdated;
+    }
+
+    /** An agent without an ID registers again on the same link once it has one. */
+    private boolean sentLastRegistration(Turn turn) {
+        return (phase == Phase.LISTED || phase == Phase.REGISTERED) && turn.image().agentId().isPresent();
+    }
+
+    void start(long entropy) {
+        nonce = Optional.of(entropy);
     }
 
     boolean registered() {
@@ -169,7 +179,8 @@ final class Session {
                                                 executor.key().frameworkId(),
                                                 executor.terms().role().orElse(Role.DEFAULT),
                                                 executor.info()))
-                                        .toList())));
+                                        .toList(),
+ image.agentId().isEmpty() ? nonce : Optional.empty())));
     }
 
     /** Keeps the id for life, and registers again with it. Said twice, it is heard once. */

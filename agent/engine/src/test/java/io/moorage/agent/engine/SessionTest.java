@@ -11,9 +11,11 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,42 @@ class SessionTest {
         assertThat(told(again)).isEmpty();
         assertThat(told(registered)).isEqualTo("volumes0");
         assertThat(harness.engine.image().agentId()).contains(EngineHarness.AGENT);
+    }
+
+    @Test
+    void shouldKeepTheLinkWhenRuntimesChangeBeforeTheIdArrives() {
+        // given
+        var harness = new EngineHarness();
+        harness.handle(new AgentInput.Started("boot-1"));
+        harness.handle(new AgentInput.LinkOpened(++harness.link));
+        harness.say(new ToAgent.Leading("0.1"));
+        var runtimes = List.of(new RuntimeStatus("docker", true, ""));
+
+        // when
+        var changed = harness.handle(new AgentInput.RuntimesChanged(runtimes));
+        var named = harness.say(new ToAgent.Named(EngineHarness.AGENT));
+
+        // then
+        assertThat(told(changed)).isEmpty();
+        assertThat(sent(named, ToMaster.Register.class).getFirst().info().runtimes()).isEqualTo(runtimes);
+    }
+
+    @Test
+    void shouldSendOneNonceUntilItHasAnId() {
+        // given
+        var harness = new EngineHarness();
+        harness.handle(new AgentInput.Started("boot-1"));
+        harness.handle(new AgentInput.LinkOpened(++harness.link));
+        var nonce = sent(harness.say(new ToAgent.Leading("0.1")), ToMaster.Register.class).getFirst().nonce();
+
+        // when
+        harness.register();
+
+        // then
+        assertThat(nonce).isPresent();
+        assertThat(sent(harness.outputs, ToMaster.Register.class))
+                .extracting(ToMaster.Register::nonce)
+                .containsExactly(nonce, nonce, Optional.empty());
     }
 
     @Test

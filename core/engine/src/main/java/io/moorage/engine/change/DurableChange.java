@@ -38,14 +38,16 @@ public sealed interface DurableChange extends Change {
             int slot,
             String hostname,
             Instant at,
-            @Compatible("Only shown to operators.") Resources resources)
+            @Compatible("Only shown to operators.") Resources resources,
+            @Compatible("An older master assigns a new ID at each attempt.") Optional<Long> nonce)
             implements DurableChange {
         public AgentAdmitted {
+            nonce = nonce == null ? Optional.empty() : nonce;
             resources = resources == null ? Resources.NONE : resources;
         }
 
         public AgentAdmitted(AgentId agentId, int slot, String hostname, Instant at) {
-            this(agentId, slot, hostname, at, Resources.NONE);
+            this(agentId, slot, hostname, at, Resources.NONE, Optional.empty());
         }
     }
 

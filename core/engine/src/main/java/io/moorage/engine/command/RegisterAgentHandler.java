@@ -112,14 +112,31 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
      */
     private static Result named(View view, RegisterAgent command, Instant now) {
         var draft = new Result.Draft();
+        var earlier = admittedBefore(view, command);
+        if (earlier.isPresent()) {
+            return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(earlier.get()))).build();
+        }
         int slot = view.decided().nextAgentNumber();
         var id = new AgentId("%s-A%d".formatted(view.epoch().clusterId().value(), slot));
         var info = command.register().info();
         draft.change(new AgentAdmitted(
-                id, slot, info.hostname(), now, info.resources().unreserved()));
+                id, slot, info.hostname(), now, info.resources().unreserved(), command.register().nonce()));
         identify(view, draft, command, id);
         return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(id)))
                 .build();
+    }
+
+    /** Returns the ID that an earlier attempt was assigned, if the link broke before the agent received it. */
+    private static Optional<AgentId> admittedBefore(View view, RegisterAgent command) {
+        var register = command.register();
+        return register.nonce().isEmpty()
+                ? Optional.empty()
+                : view.decided().agents().values().stream()
+                        .filter(known -> known.nonce().equals(register.nonce())
+                                && known.hostname().equals(register.info().hostname())
+                                && known.identity().equals(command.identity()))
+                        .map(AdmittedAgent::id)
+                        .findFirst();
     }
 
     private static Resources converted(View view, ToMaster.Register register) {

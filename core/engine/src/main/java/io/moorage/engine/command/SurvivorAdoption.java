@@ -57,7 +57,7 @@ final class SurvivorAdoption {
                     view.decided().nextAgentNumber(),
                     info.hostname(),
                     now,
-                    info.resources().unreserved()));
+                    info.resources().unreserved(), Optional.empty()));
             report("joined after the backup");
         }
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param drain present from the order to drain it until it is reactivated; such an agent is deactivated, too
  * @param told tasks whose end their frameworks heard when its machine was taken down; none once it is back
  * @param resources the unreserved resources with which it first registered
+ * @param nonce from its first registration; identifies the agent until it has learned its ID
  */
 public record AdmittedAgent(
         AgentId id,
@@ -30,7 +31,8 @@ public record AdmittedAgent(
         Optional<DrainInfo> drain,
         Optional<String> identity,
         List<TaskKey> told,
-        Resources resources) {
+        Resources resources,
+        Optional<Long> nonce) {
     public AdmittedAgent {
         // A page of a master that knows nothing of these leaves them out, and a codec then gives null.
         converted = converted == null ? Resources.NONE : converted;
@@ -38,10 +40,11 @@ public record AdmittedAgent(
         drain = drain == null ? Optional.empty() : drain;
         identity = identity == null ? Optional.empty() : identity;
         resources = resources == null ? Resources.NONE : resources;
+        nonce = nonce == null ? Optional.empty() : nonce;
         told = told == null ? List.of() : List.copyOf(told);
     }
 
-    static AdmittedAgent admitted(AgentId id, int slot, String hostname, Instant at, Resources resources) {
+    static AdmittedAgent admitted(AgentId id, int slot, String hostname, Instant at, Resources resources, Optional<Long> nonce) {
         return new AdmittedAgent(
                 id,
                 slot,
@@ -53,7 +56,7 @@ public record AdmittedAgent(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                resources);
+                resources, nonce);
     }
 
     AdmittedAgent with(Standing other, Instant at) {
@@ -62,7 +65,7 @@ public record AdmittedAgent(
 
     private AdmittedAgent with(Standing other, Instant at, List<TaskKey> ended) {
         return new AdmittedAgent(
-                id, slot, hostname, other, at, converted, deactivatedAt, drain, identity, ended, resources);
+                id, slot, hostname, other, at, converted, deactivatedAt, drain, identity, ended, resources, nonce);
     }
 
     AdmittedAgent takenDown(Instant at, List<TaskKey> ended) {
@@ -71,7 +74,7 @@ public record AdmittedAgent(
 
     AdmittedAgent with(Resources others) {
         return new AdmittedAgent(
-                id, slot, hostname, standing, since, others, deactivatedAt, drain, identity, told, resources);
+                id, slot, hostname, standing, since, others, deactivatedAt, drain, identity, told, resources, nonce);
     }
 
     AdmittedAgent identified(String name) {
@@ -86,12 +89,12 @@ public record AdmittedAgent(
                 drain,
                 Optional.of(name),
                 told,
-                resources);
+                resources, nonce);
     }
 
     private AdmittedAgent with(Optional<Instant> deactivated, Optional<DrainInfo> drained) {
         return new AdmittedAgent(
-                id, slot, hostname, standing, since, converted, deactivated, drained, identity, told, resources);
+                id, slot, hostname, standing, since, converted, deactivated, drained, identity, told, resources, nonce);
     }
 
     AdmittedAgent deactivated(Instant at) {
@@ -112,7 +115,7 @@ public record AdmittedAgent(
 
     /** What was made of it is forgotten with it; whose it was is not. */
     AdmittedAgent gone(Instant at) {
-        var gone = admitted(id, slot, hostname, at, Resources.NONE).with(Standing.GONE, at);
+        var gone = admitted(id, slot, hostname, at, Resources.NONE, Optional.empty()).with(Standing.GONE, at);
         return identity.map(gone::identified).orElse(gone);
     }
 

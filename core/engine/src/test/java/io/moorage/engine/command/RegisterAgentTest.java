@@ -23,6 +23,8 @@ import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegisterAgentTest {
     private static final Duration AWAY = Duration.ofSeconds(75);
@@ -47,6 +49,38 @@ class RegisterAgentTest {
         assertThat(scene.answers()).contains(new Effect.BindAgentLink(agent.session(), agent.id()));
         assertThat(scene.state().decided().agents().get(agent.id()).standing()).isEqualTo(Standing.ADMITTED);
         assertThat(framework.offers()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRepeatTheIdThatAnAgentDidNotReceive(boolean failover) {
+        // given
+        new FakeAgent(scene, "host1").withNonce(7).registerOnBrokenLink();
+        if (failover) {
+            scene.takeOver();
+        }
+
+        // when
+        var again = new FakeAgent(scene, "host1").withNonce(7).register();
+
+        // then
+        assertThat(again.id()).isEqualTo(new AgentId("c-A0"));
+        assertThat(scene.live(again.id()).connected()).isTrue();
+        assertThat(scene.state().decided().agents().values()).hasSize(1);
+    }
+
+    @Test
+    void shouldNotRepeatAnIdForAnotherProcessOrCertificate() {
+        // given
+        new FakeAgent(scene, "host1").withNonce(7).shows("a").register();
+
+        // when
+        var process = new FakeAgent(scene, "host1").withNonce(8).shows("a").register();
+        var certificate = new FakeAgent(scene, "host1").withNonce(7).shows("b").register();
+
+        // then
+        assertThat(process.id()).isEqualTo(new AgentId("c-A1"));
+        assertThat(certificate.id()).isEqualTo(new AgentId("c-A2"));
     }
 
     @Test

@@ -45,6 +45,7 @@ public final class FakeAgent {
     private Optional<AgentId> id = Optional.empty();
     private ClusterId cluster = Scene.CLUSTER;
     private Optional<String> identity = Optional.empty();
+    private Optional<Long> nonce = Optional.empty();
     private long session;
     private long updates;
 
@@ -74,6 +75,11 @@ public final class FakeAgent {
         return this;
     }
 
+    public FakeAgent withNonce(long value) {
+        nonce = Optional.of(value);
+        return this;
+    }
+
     public FakeAgent claims(AgentId claimed, ClusterId claimedCluster) {
         id = Optional.of(claimed);
         cluster = claimedCluster;
@@ -88,11 +94,18 @@ public final class FakeAgent {
         return nameless && id.isPresent() ? list() : this;
     }
 
+    /** Sends a registration, but receives no response. */
+    public FakeAgent registerOnBrokenLink() {
+        session = scene.link(this);
+        scene.unlink(session);
+        return list();
+    }
+
     /** Registers over the link that it has. */
     public FakeAgent list() {
         var info = new AgentInfo(hostname, "10.0.0.1", 5051, resources, attributes, "test", domain, capabilities);
         var register = new ToMaster.Register(
-                id, id.map(known -> cluster), "boot", info, 1, converted, drain, List.copyOf(held.values()));
+                id, id.map(known -> cluster), "boot", info, 1, converted, drain, List.copyOf(held.values()), List.of(), id.isEmpty() ? nonce : Optional.empty());
         scene.submit(new Command.RegisterAgent(session, register, identity));
         return this;
     }
