@@ -53,7 +53,9 @@ public sealed interface ToMaster extends LinkMessage {
             Optional<DrainConfig> drain,
             List<ReportedTask> tasks,
             @Requires("executors") List<RunningExecutor> executors,
-            @Compatible("An older master assigns a new ID at each attempt.") Optional<Long> nonce)
+
+            @Compatible("An older master assigns a new ID at each attempt.")
+            Optional<Long> nonce)
             implements ToMaster {
         /** Creates the registration of an agent without custom executors. */
         public Register(

@@ -62,7 +62,8 @@ final class Session {
 
     /** An agent without an ID registers again on the same link once it has one. */
     private boolean sentLastRegistration(Turn turn) {
-        return (phase == Phase.LISTED || phase == Phase.REGISTERED) && turn.image().agentId().isPresent();
+        return (phase == Phase.LISTED || phase == Phase.REGISTERED)
+                && turn.image().agentId().isPresent();
     }
 
     void start(long entropy) {
@@ -180,7 +181,7 @@ final class Session {
                                                 executor.terms().role().orElse(Role.DEFAULT),
                                                 executor.info()))
                                         .toList(),
- image.agentId().isEmpty() ? nonce : Optional.empty())));
+                                image.agentId().isEmpty() ? nonce : Optional.empty())));
     }
 
     /** Keeps the id for life, and registers again with it. Said twice, it is heard once. */

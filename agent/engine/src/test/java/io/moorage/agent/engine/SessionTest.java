@@ -58,7 +58,8 @@ class SessionTest {
 
         // then
         assertThat(told(changed)).isEmpty();
-        assertThat(sent(named, ToMaster.Register.class).getFirst().info().runtimes()).isEqualTo(runtimes);
+        assertThat(sent(named, ToMaster.Register.class).getFirst().info().runtimes())
+                .isEqualTo(runtimes);
     }
 
     @Test
@@ -67,7 +68,9 @@ class SessionTest {
         var harness = new EngineHarness();
         harness.handle(new AgentInput.Started("boot-1"));
         harness.handle(new AgentInput.LinkOpened(++harness.link));
-        var nonce = sent(harness.say(new ToAgent.Leading("0.1")), ToMaster.Register.class).getFirst().nonce();
+        var nonce = sent(harness.say(new ToAgent.Leading("0.1")), ToMaster.Register.class)
+                .getFirst()
+                .nonce();
 
         // when
         harness.register();

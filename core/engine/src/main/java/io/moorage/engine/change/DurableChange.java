@@ -39,7 +39,9 @@ public sealed interface DurableChange extends Change {
             String hostname,
             Instant at,
             @Compatible("Only shown to operators.") Resources resources,
-            @Compatible("An older master assigns a new ID at each attempt.") Optional<Long> nonce)
+
+            @Compatible("An older master assigns a new ID at each attempt.")
+            Optional<Long> nonce)
             implements DurableChange {
         public AgentAdmitted {
             nonce = nonce == null ? Optional.empty() : nonce;

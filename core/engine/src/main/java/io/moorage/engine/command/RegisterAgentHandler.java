@@ -114,13 +114,19 @@ final class RegisterAgentHandler implements Handler<RegisterAgent> {
         var draft = new Result.Draft();
         var earlier = admittedBefore(view, command);
         if (earlier.isPresent()) {
-            return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(earlier.get()))).build();
+            return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(earlier.get())))
+                    .build();
         }
         int slot = view.decided().nextAgentNumber();
         var id = new AgentId("%s-A%d".formatted(view.epoch().clusterId().value(), slot));
         var info = command.register().info();
         draft.change(new AgentAdmitted(
-                id, slot, info.hostname(), now, info.resources().unreserved(), command.register().nonce()));
+                id,
+                slot,
+                info.hostname(),
+                now,
+                info.resources().unreserved(),
+                command.register().nonce()));
         identify(view, draft, command, id);
         return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(id)))
                 .build();

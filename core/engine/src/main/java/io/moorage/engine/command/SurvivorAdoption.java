@@ -57,7 +57,8 @@ final class SurvivorAdoption {
                     view.decided().nextAgentNumber(),
                     info.hostname(),
                     now,
-                    info.resources().unreserved(), Optional.empty()));
+                    info.resources().unreserved(),
+                    Optional.empty()));
             report("joined after the backup");
         }
     }

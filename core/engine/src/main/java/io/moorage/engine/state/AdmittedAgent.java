@@ -44,7 +44,8 @@ public record AdmittedAgent(
         told = told == null ? List.of() : List.copyOf(told);
     }
 
-    static AdmittedAgent admitted(AgentId id, int slot, String hostname, Instant at, Resources resources, Optional<Long> nonce) {
+    static AdmittedAgent admitted(
+            AgentId id, int slot, String hostname, Instant at, Resources resources, Optional<Long> nonce) {
         return new AdmittedAgent(
                 id,
                 slot,
@@ -56,7 +57,8 @@ public record AdmittedAgent(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                resources, nonce);
+                resources,
+                nonce);
     }
 
     AdmittedAgent with(Standing other, Instant at) {
@@ -89,7 +91,8 @@ public record AdmittedAgent(
                 drain,
                 Optional.of(name),
                 told,
-                resources, nonce);
+                resources,
+                nonce);
     }
 
     private AdmittedAgent with(Optional<Instant> deactivated, Optional<DrainInfo> drained) {
@@ -115,7 +118,8 @@ public record AdmittedAgent(
 
     /** What was made of it is forgotten with it; whose it was is not. */
     AdmittedAgent gone(Instant at) {
-        var gone = admitted(id, slot, hostname, at, Resources.NONE, Optional.empty()).with(Standing.GONE, at);
+        var gone = admitted(id, slot, hostname, at, Resources.NONE, Optional.empty())
+                .with(Standing.GONE, at);
         return identity.map(gone::identified).orElse(gone);
     }
 

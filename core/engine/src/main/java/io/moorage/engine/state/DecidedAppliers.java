@@ -140,7 +140,12 @@ public final class DecidedAppliers {
 
     private static Decided agentAdmitted(Decided decided, AgentAdmitted change) {
         return decided.with(AdmittedAgent.admitted(
-                        change.agentId(), change.slot(), change.hostname(), change.at(), change.resources(), change.nonce()))
+                        change.agentId(),
+                        change.slot(),
+                        change.hostname(),
+                        change.at(),
+                        change.resources(),
+                        change.nonce()))
                 .withNumbers(change.slot() + 1, 0);
     }
 

@@ -105,7 +105,16 @@ public final class FakeAgent {
     public FakeAgent list() {
         var info = new AgentInfo(hostname, "10.0.0.1", 5051, resources, attributes, "test", domain, capabilities);
         var register = new ToMaster.Register(
-                id, id.map(known -> cluster), "boot", info, 1, converted, drain, List.copyOf(held.values()), List.of(), id.isEmpty() ? nonce : Optional.empty());
+                id,
+                id.map(known -> cluster),
+                "boot",
+                info,
+                1,
+                converted,
+                drain,
+                List.copyOf(held.values()),
+                List.of(),
+                id.isEmpty() ? nonce : Optional.empty());
         scene.submit(new Command.RegisterAgent(session, register, identity));
         return this;
     }

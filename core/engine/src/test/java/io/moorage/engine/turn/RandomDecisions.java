@@ -90,7 +90,12 @@ final class RandomDecisions {
         return switch (random.nextInt(34)) {
             case 0 ->
                 new AgentAdmitted(
-                        new AgentId("a" + decided.nextAgentNumber()), decided.nextAgentNumber(), "host", instant(), Resources.NONE, Optional.of((long) decided.nextAgentNumber()));
+                        new AgentId("a" + decided.nextAgentNumber()),
+                        decided.nextAgentNumber(),
+                        "host",
+                        instant(),
+                        Resources.NONE,
+                        Optional.of((long) decided.nextAgentNumber()));
             case 1 -> new AgentMarkedUnreachable(agent(), instant());
             case 2 -> new AgentReadmitted(agent(), instant());
             case 3, 4 -> subscribed(decided);
