@@ -75,7 +75,8 @@ final class BatchScheduler extends TurnScheduler implements StoredSpecs, StateLi
 
     @Override
     public Batch trimHistory(Instant now, long entropy, boolean urgent) {
-        return urgent ? runInTurn(now, entropy, engine::forgetOldest) : Batch.NOTHING;
+        // Results and retries are not history: only the user or forgetAfterSeconds deletes a job.
+        return Batch.NOTHING;
     }
 
     @Override

@@ -103,19 +103,17 @@ class FullStateWorldsTest {
     }
 
     @Test
-    void shouldDeleteOnlyBatchJobsThatEndedSomeTimeAgo() {
+    void shouldKeepFinishedBatchJobsUntilTheUserDeletesThem() {
         boot(new BatchSchedulerFactory());
-        send("POST", "/moorage/v1/batch", "{'id':'old','array':1,'command':'exit 0 1'}");
-        send("POST", "/moorage/v1/batch", "{'id':'running','array':1,'command':'run'}");
+        send("POST", "/moorage/v1/batch", "{'id':'done','array':1,'command':'exit 0 1'}");
+        send("POST", "/moorage/v1/batch", "{'id':'failed','array':1,'command':'exit 1 1'}");
         cluster.run(Duration.ofSeconds(70));
-        send("POST", "/moorage/v1/batch", "{'id':'recent','array':1,'command':'exit 0 1'}");
-        trim(false);
-        assertThat(stored("job:")).isEqualTo(3);
 
         trim(true);
 
         assertThat(stored("job:")).isEqualTo(2);
-        assertThat(stored("job:old")).isZero();
+        send("DELETE", "/moorage/v1/batch/done", "");
+        assertThat(stored("job:done")).isZero();
     }
 
     private void boot(SchedulerFactory factory) {

@@ -44,11 +44,6 @@ public final class BatchEngine {
         steering.settle(turn);
     }
 
-    /** Deletes some of the jobs that ended first, to free stored state. */
-    public void forgetOldest(Turn turn) {
-        steering.forgetOldest(turn);
-    }
-
     public BatchState state() {
         return state;
     }

@@ -6,21 +6,13 @@ import io.moorage.workload.WakeTimer;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The end of every turn: late tasks are killed, jobs that are over end, offers are wanted or not, one timer is set. */
 final class Steering implements EventDispatcher.Planner {
-    /** Lets a client that waits for a job read its result, even if the state is full. */
-    private static final Duration RESULTS_KEPT_MIN = Duration.ofMinutes(1);
-
-    private static final int FORGOTTEN_PER_TURN_MAX = 20;
-
     private final BatchState state;
     private final Reconciliation<LiveTask> reconciliation;
     private final JobQueue queue;
@@ -65,24 +57,6 @@ final class Steering implements EventDispatcher.Planner {
             timer.wakeAt(turn, earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()));
         }
         state.flush(turn);
-    }
-
-    /** Makes the oldest tenth of the finished jobs and workflows due to be forgotten. */
-    void forgetOldest(Turn turn) {
-        var endedBefore = turn.now().minus(RESULTS_KEPT_MIN);
-        var finished = new HashMap<String, Instant>();
-        for (var job : state.jobs()) {
-            job.endedAt()
-                    .flatMap(ended ->
-                            state.workflowOf(job).map(Workflow::endedAt).orElse(job.endedAt()))
-                    .filter(ended -> ended.isBefore(endedBefore)
-                            && state.waitingFor(job.submissionId()).isEmpty())
-                    .ifPresent(ended -> finished.put(job.submissionId(), ended));
-        }
-        finished.entrySet().stream()
-                .sorted(Map.Entry.<String, Instant>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .limit(Math.clamp(finished.size() / 10, 1, FORGOTTEN_PER_TURN_MAX))
-                .forEach(oldest -> forgetting.set(oldest.getKey(), Optional.of(turn.now())));
     }
 
     private void forget(Turn turn) {
