@@ -1,5 +1,8 @@
 package io.moorage.endpoints;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -7,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * A clock for measuring delays: the system clock without its steps. A step is a jump of at least {@link #STEP_MIN} against
- * the monotonic clock. Thread-safe.
+ * the monotonic clock. A suspension of the host stops only the monotonic clock, and counts as elapsed time. Thread-safe.
  */
 public final class SteadyClock implements InstantSource {
     /** Smaller corrections pass through, and change a delay by no more than this. */
@@ -18,6 +21,8 @@ public final class SteadyClock implements InstantSource {
 
     private final InstantSource wall;
     private final LongSupplier monotonicNanos;
+    private final LongSupplier suspendedNanos;
+    private long lastSuspendedNanos;
     private Instant lastWall = Instant.MIN;
     private long lastNanos;
     private Duration steps = Duration.ZERO;
@@ -30,10 +35,16 @@ public final class SteadyClock implements InstantSource {
     public record Reading(Instant wall, Duration steps) {}
 
     public SteadyClock(InstantSource wall) {
-        this(wall, System::nanoTime);
+        this(wall, System::nanoTime, SteadyClock::hostSuspendedNanos);
     }
 
     public SteadyClock(InstantSource wall, LongSupplier monotonicNanos) {
+        this(wall, monotonicNanos, () -> 0);
+    }
+
+    SteadyClock(InstantSource wall, LongSupplier monotonicNanos, LongSupplier suspendedNanos) {
+        this.suspendedNanos = suspendedNanos;
+        lastSuspendedNanos = suspendedNanos.getAsLong();
         this.wall = wall;
         this.monotonicNanos = monotonicNanos;
     }
@@ -53,6 +64,9 @@ public final class SteadyClock implements InstantSource {
         } while (monotonicNanos.getAsLong() - nanos > READ_NANOS_MAX);
         if (!lastWall.equals(Instant.MIN)) {
             var step = Duration.between(lastWall.plusNanos(nanos - lastNanos), now);
+            if (step.compareTo(STEP_MIN) >= 0) {
+                step = step.minus(takeSuspension());
+            }
             if (step.abs().compareTo(STEP_MIN) >= 0) {
                 steps = steps.plus(step);
             }
@@ -60,6 +74,29 @@ public final class SteadyClock implements InstantSource {
         lastWall = now;
         lastNanos = nanos;
         return new Reading(now, steps);
+    }
+
+    /** Returns how long the host was suspended since the last call. The source is too coarse for less than a second. */
+    private Duration takeSuspension() {
+        long total = suspendedNanos.getAsLong();
+        var suspension = Duration.ofNanos(total - lastSuspendedNanos);
+        lastSuspendedNanos = total;
+        return suspension.toSeconds() > 0 ? suspension : Duration.ZERO;
+    }
+
+    /** Returns the time that Linux has been suspended, plus a constant; zero on other systems. */
+    private static long hostSuspendedNanos() {
+        try {
+            long nanos;
+            String uptime;
+            do {
+                nanos = System.nanoTime();
+                uptime = Files.readString(Path.of("/proc/uptime"));
+            } while (System.nanoTime() - nanos > READ_NANOS_MAX);
+            return (long) (Double.parseDouble(uptime.split(" ", 2)[0]) * 1e9) - nanos;
+        } catch (IOException | NumberFormatException unavailable) {
+            return 0;
+        }
     }
 
     /** Returns a sentence about a step, for logs. */

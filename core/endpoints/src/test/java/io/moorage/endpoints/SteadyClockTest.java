@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class SteadyClockTest {
     private Instant wall = Instant.parse("2026-01-01T00:00:00Z");
     private long nanos;
-    private final SteadyClock clock = new SteadyClock(() -> wall, () -> nanos);
+    private long suspendedNanos = 42;
+    private final SteadyClock clock = new SteadyClock(() -> wall, () -> nanos, () -> suspendedNanos);
 
     @Test
     void shouldCountOnlyElapsedTimeAcrossSteps() {
@@ -28,6 +29,25 @@ class SteadyClockTest {
             pass(Duration.ofHours(1), Duration.ofSeconds(1));
             assertThat(clock.instant()).isEqualTo(wall);
         }
+    }
+
+    @Test
+    void shouldNotTakeASuspensionForAStep() {
+        clock.read();
+        suspendedNanos += Duration.ofHours(8).toNanos();
+        pass(Duration.ofSeconds(1), Duration.ofHours(8));
+        assertThat(clock.instant()).isEqualTo(wall);
+
+        pass(Duration.ofSeconds(1), Duration.ofHours(1));
+        assertThat(clock.read().steps()).isEqualTo(Duration.ofHours(1));
+    }
+
+    @Test
+    void shouldSeeAStepWithTheHostsOwnClocks() {
+        var real = new SteadyClock(() -> Instant.now().plusNanos(nanos));
+        real.read();
+        nanos = Duration.ofDays(1).toNanos();
+        assertThat(real.read().steps()).isBetween(Duration.ofHours(23), Duration.ofHours(25));
     }
 
     private void pass(Duration elapsed, Duration step) {
