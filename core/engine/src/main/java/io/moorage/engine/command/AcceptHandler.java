@@ -64,7 +64,7 @@ final class AcceptHandler {
         var outcome = draft.build();
         var unsupported = view.capabilities()
                 .registryProblem(outcome.changes())
-                .or(() -> view.capabilities().sizeProblem(outcome.changes()));
+                .or(() -> view.capabilities().batchProblem(outcome.changes()));
         if (unsupported.isEmpty()) {
             return outcome;
         }

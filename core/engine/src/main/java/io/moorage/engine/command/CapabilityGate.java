@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
@@ -22,9 +23,10 @@ import java.util.function.ToIntFunction;
  * @param required the capabilities that the receiver of a record needs
  * @param masters the capabilities that every master of the cluster has; must not block
  * @param size the encoded size of a durable change
+ * @param batchBytes the size of the other changes that must be committed in the same command
  */
 public record CapabilityGate(
-        Function<Object, Set<String>> required, Supplier<Set<String>> masters, ToIntFunction<DurableChange> size) {
+        Function<Object, Set<String>> required, Supplier<Set<String>> masters, ToIntFunction<DurableChange> size, IntSupplier batchBytes) {
     /** The size limit of one durable change, which leaves room for the framing of a registry command. */
     public static final int CHANGE_BYTES_MAX = Registry.COMMAND_BYTES_MAX - 1024;
 
@@ -33,7 +35,7 @@ public record CapabilityGate(
 
     /** Creates a gate that does not measure changes. */
     public CapabilityGate(Function<Object, Set<String>> required, Supplier<Set<String>> masters) {
-        this(required, masters, change -> 0);
+        this(required, masters, change -> 0, () -> 0);
     }
 
     public static CapabilityGate among(Supplier<Set<String>> masters) {
@@ -42,7 +44,24 @@ public record CapabilityGate(
 
     /** Returns a gate that also rejects the changes that exceed a registry command. */
     public CapabilityGate measuring(ToIntFunction<DurableChange> encodedSize) {
-        return new CapabilityGate(required, masters, encodedSize);
+        return new CapabilityGate(required, masters, encodedSize, batchBytes);
+    }
+
+    /** Returns a gate for the calls of one batch. */
+    public CapabilityGate inBatch(IntSupplier otherBytes) {
+        return new CapabilityGate(required, masters, size, otherBytes);
+    }
+
+    /** Why the changes do not fit in one registry command with the rest of their batch, if they do not. */
+    Optional<String> batchProblem(List<Change> changes) {
+        long own = 0;
+        for (var change : changes) {
+            own += change instanceof DurableChange durable ? size.applyAsInt(durable) : 0;
+        }
+        long bytes = own == 0 ? 0 : own + batchBytes.getAsInt();
+        return bytes > CHANGE_BYTES_MAX
+                ? Optional.of("its registry record would have %d bytes with the rest of its batch (limit %d)".formatted(bytes, CHANGE_BYTES_MAX))
+                : Optional.empty();
     }
 
     /** Why a change is too large for the registry, if one is. The plugin host has already limited a plugin's writes. */

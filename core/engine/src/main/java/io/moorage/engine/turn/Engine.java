@@ -107,10 +107,13 @@ final class Engine {
                 return allocation.silentRoles(id);
             }
         };
+        var gate = command instanceof Command.PluginBatch plugin
+                ? capabilities.inBatch(new BatchSize(plugin.batch(), changes, capabilities.size()))
+                : capabilities;
         var applied = new Handlers.Parts() {
             @Override
             public View view() {
-                return new View(state, config, kept, capabilities);
+                return new View(state, config, kept, gate);
             }
 
             @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Blob;
 import io.moorage.api.Filters;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Reservation;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,7 +62,7 @@ class LeadershipTest {
     }
 
     @Test
-    void shouldCommitATurnThatExceedsACommandInPartsBeforeReleasingIt() {
+    void shouldRejectTheOperationsThatWouldSplitAPluginsBatch() {
         // given
         var owner = new FakeFramework(scene, "owner").in("web").subscribe();
         framework.stop();
@@ -73,11 +75,29 @@ class LeadershipTest {
                         Optional.empty(), new ResourceOperation.Reserve(Optional.empty(), reserved))),
                 Filters.DEFAULT);
         var puts = IntStream.range(0, 3).mapToObj(i -> value("k" + i, 1_000_000));
+        int before = scene.registry().appended().size();
+
+        // when
+        owner.call(Stream.concat(puts, Stream.of(reserve)).toArray(SchedulerCall[]::new));
+
+        // then
+        assertThat(scene.registry().appended().size()).isEqualTo(before + 1);
+        assertThat(scene.registry().appended().getLast().length).isBetween(3_000_000, Registry.COMMAND_BYTES_MAX);
+        assertThat(agent.converted().equals(Resources.NONE)).isTrue();
+    }
+
+    @Test
+    void shouldCommitATurnThatExceedsACommandInPartsBeforeReleasingIt() {
+        // given
+        var owner = new FakeFramework(scene, "owner").in("web").subscribe();
+        framework.stop();
+        var info = new FrameworkInfo("x".repeat(2_000_000), "", List.of(new Role("web")), Duration.ZERO, Set.of(), "", "", Map.of());
+        var puts = IntStream.range(0, 3).mapToObj(i -> value("k" + i, 1_000_000));
         scene.holdCommits();
         var before = scene.state();
 
         // when
-        owner.call(Stream.concat(puts, Stream.of(reserve)).toArray(SchedulerCall[]::new));
+        owner.call(Stream.concat(puts, Stream.of(new SchedulerCall.UpdateFramework(info))).toArray(SchedulerCall[]::new));
         owner.call(value("after", 1));
 
         // then
@@ -87,7 +107,7 @@ class LeadershipTest {
             scene.commit();
         }
         assertThat(scene.registry().appended()).allMatch(command -> command.length <= Registry.COMMAND_BYTES_MAX);
-        assertThat(agent.converted().equals(reserved)).isTrue();
+        assertThat(scene.state().decided().frameworks().get(owner.id()).info().equals(info)).isTrue();
         assertThat(scene.registry().image().decided().equals(scene.state().decided()))
                 .isTrue();
     }
