@@ -26,7 +26,10 @@ import java.util.function.ToIntFunction;
  * @param batchBytes the size of the other changes that must be committed in the same command
  */
 public record CapabilityGate(
-        Function<Object, Set<String>> required, Supplier<Set<String>> masters, ToIntFunction<DurableChange> size, IntSupplier batchBytes) {
+        Function<Object, Set<String>> required,
+        Supplier<Set<String>> masters,
+        ToIntFunction<DurableChange> size,
+        IntSupplier batchBytes) {
     /** The size limit of one durable change, which leaves room for the framing of a registry command. */
     public static final int CHANGE_BYTES_MAX = Registry.COMMAND_BYTES_MAX - 1024;
 
@@ -60,7 +63,8 @@ public record CapabilityGate(
         }
         long bytes = own == 0 ? 0 : own + batchBytes.getAsInt();
         return bytes > CHANGE_BYTES_MAX
-                ? Optional.of("its registry record would have %d bytes with the rest of its batch (limit %d)".formatted(bytes, CHANGE_BYTES_MAX))
+                ? Optional.of("its registry record would have %d bytes with the rest of its batch (limit %d)"
+                        .formatted(bytes, CHANGE_BYTES_MAX))
                 : Optional.empty();
     }
 

@@ -40,6 +40,8 @@ final class BatchSize implements IntSupplier {
     }
 
     private static int reservedBytes(SchedulerCall call) {
-        return call instanceof SchedulerCall.Kill || call instanceof SchedulerCall.AcknowledgeOperationStatus ? CALL_BYTES : 0;
+        return call instanceof SchedulerCall.Kill || call instanceof SchedulerCall.AcknowledgeOperationStatus
+                ? CALL_BYTES
+                : 0;
     }
 }

@@ -91,13 +91,15 @@ class LeadershipTest {
         // given
         var owner = new FakeFramework(scene, "owner").in("web").subscribe();
         framework.stop();
-        var info = new FrameworkInfo("x".repeat(2_000_000), "", List.of(new Role("web")), Duration.ZERO, Set.of(), "", "", Map.of());
+        var info = new FrameworkInfo(
+                "x".repeat(2_000_000), "", List.of(new Role("web")), Duration.ZERO, Set.of(), "", "", Map.of());
         var puts = IntStream.range(0, 3).mapToObj(i -> value("k" + i, 1_000_000));
         scene.holdCommits();
         var before = scene.state();
 
         // when
-        owner.call(Stream.concat(puts, Stream.of(new SchedulerCall.UpdateFramework(info))).toArray(SchedulerCall[]::new));
+        owner.call(Stream.concat(puts, Stream.of(new SchedulerCall.UpdateFramework(info)))
+                .toArray(SchedulerCall[]::new));
         owner.call(value("after", 1));
 
         // then
@@ -107,7 +109,8 @@ class LeadershipTest {
             scene.commit();
         }
         assertThat(scene.registry().appended()).allMatch(command -> command.length <= Registry.COMMAND_BYTES_MAX);
-        assertThat(scene.state().decided().frameworks().get(owner.id()).info().equals(info)).isTrue();
+        assertThat(scene.state().decided().frameworks().get(owner.id()).info().equals(info))
+                .isTrue();
         assertThat(scene.registry().image().decided().equals(scene.state().decided()))
                 .isTrue();
     }
