@@ -22,6 +22,7 @@ final class HttpProbe {
     private final Deadline deadline;
     private final boolean readsBody;
     private boolean connected;
+    private boolean clientError;
 
     private record Response(ResponseHead head, Optional<CheckStatus.Body> body) {}
 
@@ -31,15 +32,23 @@ final class HttpProbe {
         this.deadline = deadline;
     }
 
-    /** Probes the first host that accepts a connection. If none does, the result is that of the first host. */
+    /**
+     * Probes the first host that accepts a connection. If none does, the result is that of the first host. After a 4xx
+     * status one more host may respond, because a server may restrict its health endpoint to loopback.
+     */
     static ProbeResult run(Stream<String> hosts, HealthCheck.Http check, Duration timeout, boolean readsBody) {
         var deadline = Deadline.in(timeout);
         var failure = Optional.<ProbeResult>empty();
+        boolean rejected = false;
         for (var each = hosts.iterator(); each.hasNext(); ) {
             var probe = new HttpProbe(each.next(), deadline, readsBody);
             var result = probe.run(check);
             if (probe.connected) {
-                return result;
+                if (rejected || !probe.clientError) {
+                    return result;
+                }
+                rejected = true;
+                failure = Optional.of(result);
             }
             failure = failure.or(() -> Optional.of(result));
         }
@@ -62,6 +71,7 @@ final class HttpProbe {
             var response = get(at);
             var next = response.head().redirectsTo(at).filter(this::isHere);
             if (next.isEmpty()) {
+                clientError = response.head().status() / 100 == 4;
                 return answered(at, response.head().status(), response.body());
             }
             at = next.get();

@@ -352,6 +352,29 @@ class HealthCheckerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0, 403, Healthy", "0.0.0.0, 400, Healthy", "127.0.0.11, 403, status 403"})
+    void shouldPassAServerThatRespondsOnlyToRequestsForLoopback(String bound, int rejection, String expected)
+            throws Exception {
+        // given
+        var server = HttpServer.create(new InetSocketAddress(bound, 0), 0);
+        server.createContext("/", exchange -> {
+            boolean local = exchange.getRequestHeaders().getFirst("Host").startsWith("127.0.0.1:");
+            exchange.sendResponseHeaders(local ? 200 : rejection, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            // when
+            checker.watch(task(new HealthCheck.Http("http", server.getAddress().getPort(), "/"), LATE, 1), "");
+
+            // then
+            assertThat(next()).asString().contains(expected);
+        } finally {
+            server.stop(0);
+        }
+    }
+
     @Test
     void shouldKeepTheResponseFromTheAgentsAddressWhateverListensOnLoopback() throws Exception {
         // given
