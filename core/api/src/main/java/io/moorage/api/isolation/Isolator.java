@@ -56,6 +56,16 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
         return false;
     }
 
+    /**
+     * Returns whether this isolator's variables replace the task's even if it adds nothing else to a launch. Otherwise
+     * such variables are defaults. Those of a resource type always replace the task's. Called once.
+     *
+     * @since 0.3
+     */
+    default boolean enforcesVariables() {
+        return false;
+    }
+
     /** Returns statistics of a running container, shown as {@code ISOLATOR/KEY}. Called about once a second. */
     default Map<String, Number> usage(ContainerId containerId) {
         return Map.of();

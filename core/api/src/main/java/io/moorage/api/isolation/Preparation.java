@@ -19,7 +19,8 @@ public sealed interface Preparation {
     /**
      * An isolator's contribution to the launch of a container.
      *
-     * @param environment variables to add; a plugin's values replace those that the task sets
+     * @param environment variables to add. They replace the task's, unless they are
+     *     {@linkplain Isolator#enforcesVariables defaults}
      * @param execPrefix a wrapper command that executes the arguments following it, like {@code prlimit},
      *     {@code setpriv} or {@code unshare}; empty for none. A later isolator's prefix is placed, and runs, before an
      *     earlier one's. It runs on the host with the agent's privileges, after the mounts and before the switch to the

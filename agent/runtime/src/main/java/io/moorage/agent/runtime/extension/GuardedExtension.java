@@ -36,6 +36,7 @@ final class GuardedExtension {
     private final ExecutorService threads;
     private volatile Set<String> overridden = Set.of();
     private volatile boolean dropsPrivileges;
+    private volatile boolean enforcesVariables;
     private volatile String name;
 
     GuardedExtension(AgentExtension extension, Duration timeout) {
@@ -59,6 +60,8 @@ final class GuardedExtension {
                         .map(Method::getName)
                         .collect(Collectors.toSet()));
         dropsPrivileges = extension instanceof Isolator isolator && call("dropsPrivileges", isolator::dropsPrivileges);
+        enforcesVariables = extension instanceof ResourceType
+                || (extension instanceof Isolator isolator && call("enforcesVariables", isolator::enforcesVariables));
     }
 
     /** Returns whether the extension implements an SPI method. Skipping the others saves two thread switches each. */
@@ -68,6 +71,10 @@ final class GuardedExtension {
 
     boolean dropsPrivileges() {
         return dropsPrivileges;
+    }
+
+    boolean enforcesVariables() {
+        return enforcesVariables;
     }
 
     Isolator isolator() {

@@ -73,7 +73,7 @@ final class IsolatedContainer {
     /** Returns the configuration for the runtime, in which the task overrides no variable of an extension. */
     ContainerConfig enforcedConfig() {
         return isolation
-                .map(prepared -> IsolatorVariables.enforce(prepared, config))
+                .map(prepared -> variables().enforce(prepared, config))
                 .orElse(config);
     }
 

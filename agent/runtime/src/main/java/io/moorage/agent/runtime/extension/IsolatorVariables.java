@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The names of the variables that extensions set for a container. A task cannot give them other values. */
+/** The names of the variables that extensions enforce for a container. A task cannot give them other values. */
 record IsolatorVariables(Set<String> names) {
     static final IsolatorVariables NONE = new IsolatorVariables(Set.of());
 
@@ -30,13 +30,14 @@ record IsolatorVariables(Set<String> names) {
     }
 
     /** Returns the configuration with the extensions' values in place of the task's. */
-    static ContainerConfig enforce(Isolation isolation, ContainerConfig config) {
-        var enforced = new IsolatorVariables(isolation.environment().keySet());
+    ContainerConfig enforce(Isolation isolation, ContainerConfig config) {
+        var replaced = new TreeMap<>(isolation.environment());
+        replaced.keySet().retainAll(names);
+        var enforced = new IsolatorVariables(replaced.keySet());
         if (enforced.names.isEmpty()) {
             return config;
         }
         var command = config.task().command();
-        var replaced = new TreeMap<>(isolation.environment());
         replaced.keySet()
                 .retainAll(command.environment().keySet().stream()
                         .map(IsolatorVariables::name)

@@ -21,11 +21,14 @@ final class LaunchPreparation {
     private final Launch initial;
     private final ActiveExtensions active;
     private Isolation combined;
+    /** The variables of isolators that restrict nothing. The task's own values take precedence. */
+    private Isolation defaults;
 
     LaunchPreparation(Launch initial, ActiveExtensions active) {
         this.initial = initial;
         this.active = active;
         this.combined = initial.unchanged();
+        this.defaults = initial.unchanged();
     }
 
     Isolation prepare() throws ExtensionException {
@@ -43,7 +46,7 @@ final class LaunchPreparation {
         for (var one : active.implementing("prepare")) {
             add(one, "prepare", launch -> one.isolator().prepare(launch));
         }
-        return combined;
+        return combined.plus(defaults);
     }
 
     /** Returns the facts to record after {@link #prepare}. */
@@ -85,6 +88,11 @@ final class LaunchPreparation {
             case Isolation isolation -> {
                 try {
                     validate(isolation);
+                    if (!extension.enforcesVariables()
+                            && isolation.equals(Isolation.environment(isolation.environment(), launch.limits()))) {
+                        defaults = defaults.plus(isolation);
+                        return;
+                    }
                     var sum = combined.plus(isolation);
                     combined = extension.dropsPrivileges()
                             ? sum.withExecPrefix(concat(combined.execPrefix(), isolation.execPrefix()))

@@ -13,7 +13,10 @@ import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.isolation.Device;
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Mount;
+import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,8 +93,31 @@ class ProcessIsolationTest {
     }
 
     @Test
+    void shouldLetATaskOverrideAnIsolatorThatOnlySetsVariables() throws Exception {
+        agent.put("test", launch -> launch.unchanged().withVariable("A", "default").withVariable("B", "default"));
+
+        assertThat(agent.output(shell("").command(CommandInfo.shell("echo $A $B", Map.of("A", "own")))))
+                .containsExactly("own default");
+    }
+
+    @Test
     void shouldKeepAnIsolatorsVariableInTheTaskAndItsChecks() throws Exception {
-        agent.put("test", launch -> launch.unchanged().withVariable("SEAT", "assigned"));
+        agent.put(new Isolator() {
+            @Override
+            public String name() {
+                return "test";
+            }
+
+            @Override
+            public boolean enforcesVariables() {
+                return true;
+            }
+
+            @Override
+            public Preparation prepare(Launch launch) {
+                return launch.unchanged().withVariable("SEAT", "assigned");
+            }
+        });
         var other = Map.of("SEAT", "other");
         assertThat(agent.output(shell("").command(CommandInfo.shell("echo $SEAT", other))))
                 .containsExactly("assigned");
