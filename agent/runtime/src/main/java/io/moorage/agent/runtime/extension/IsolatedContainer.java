@@ -72,9 +72,7 @@ final class IsolatedContainer {
 
     /** Returns the configuration for the runtime, in which the task overrides no variable of an extension. */
     ContainerConfig enforcedConfig() {
-        return isolation
-                .map(prepared -> variables().enforce(prepared, config))
-                .orElse(config);
+        return isolation.map(prepared -> variables().enforce(prepared, config)).orElse(config);
     }
 
     /** Returns whether a command on the host would escape the container's isolation, or miss its network, volumes or secrets. */

@@ -94,7 +94,9 @@ class ProcessIsolationTest {
 
     @Test
     void shouldLetATaskOverrideAnIsolatorThatOnlySetsVariables() throws Exception {
-        agent.put("test", launch -> launch.unchanged().withVariable("A", "default").withVariable("B", "default"));
+        agent.put(
+                "test",
+                launch -> launch.unchanged().withVariable("A", "default").withVariable("B", "default"));
 
         assertThat(agent.output(shell("").command(CommandInfo.shell("echo $A $B", Map.of("A", "own")))))
                 .containsExactly("own default");
