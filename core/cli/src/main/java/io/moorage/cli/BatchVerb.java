@@ -9,6 +9,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.explain.Causes;
+import io.moorage.cli.service.Agents;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import java.io.IOException;
@@ -114,15 +115,16 @@ final class BatchVerb extends AskingVerb {
     }
 
     private ExitCode results(Batches batches) {
+        var agentName = new Agents(master()).names();
         batches.results(id(), failed ? Optional.of("failed") : Optional.empty(), page -> {
             page.forEach(this::answerLine);
-            var table = resultTable(page);
+            var table = resultTable(page, agentName);
             say((Object) (table.isEmpty() ? "None.\n" : table));
         });
         return ExitCode.OK;
     }
 
-    private static Table resultTable(List<JsonNode> page) {
+    private static Table resultTable(List<JsonNode> page, Function<String, String> agentName) {
         var columns = new LinkedHashMap<String, Function<JsonNode, String>>();
         if (page.stream().anyMatch(result -> result.has("step"))) {
             columns.put("STEP", result -> result.path("step").asText());
@@ -132,7 +134,7 @@ final class BatchVerb extends AskingVerb {
         columns.put("EXIT", BatchVerb::exit);
         columns.put("ATTEMPTS", result -> result.path("tries").asText());
         columns.put("TASK", result -> result.path("taskId").asText());
-        columns.put("AGENT", result -> result.path("agentId").asText());
+        columns.put("AGENT", result -> agentName.apply(result.path("agentId").asText()));
         if (page.stream().anyMatch(result -> result.has("parameters"))) {
             columns.put(
                     "PARAMETERS",

@@ -85,6 +85,9 @@ record VolumeCommands(Verb verb, MasterClient master) {
                                 .formatted(count, workload, text(volumes.getFirst(), "role"))
                         : "Restored %s to %s. Instances restart on the restored data; the volumes that they had are kept."
                                 .formatted(count, workload));
+        // A workload can have kept volumes from several removals.
+        newest.filter(at -> !at.isEmpty())
+                .ifPresent(at -> verb.say("The data was set aside %s.".formatted(Words.relative(at, verb.now()))));
     }
 
     void destroy(String source) {
@@ -150,8 +153,7 @@ record VolumeCommands(Verb verb, MasterClient master) {
                 || source.isEmpty()
                 || !List.of(source, "/" + source).contains(text(volume, "workload")));
         if (selected.isEmpty()) {
-            throw FailedException.refused(
-                    failure, "No volume has this ID, and no workload of this name has kept volumes.", SEE_LIST);
+            throw FailedException.refused(failure, whyNotFound(source, all), SEE_LIST);
         }
         if (selected.stream()
                         .map(volume -> List.of(text(volume, "role"), text(volume, "workload")))
@@ -162,6 +164,17 @@ record VolumeCommands(Verb verb, MasterClient master) {
                     failure, "Several workloads of this name have kept volumes. Specify a volume ID.", SEE_LIST);
         }
         return selected;
+    }
+
+    private static String whyNotFound(String source, List<JsonNode> all) {
+        var group = "/" + source.replaceAll("^/|/$", "") + "/";
+        return all.stream()
+                .filter(volume -> text(volume, "status").equals("kept"))
+                .map(volume -> text(volume, "workload"))
+                .filter(workload -> workload.startsWith(group))
+                .findFirst()
+                .map("It is a group. Specify each of its apps and pods, such as '%s'."::formatted)
+                .orElse("No volume has this ID, and no workload of this name has kept volumes.");
     }
 
     private List<JsonNode> all() {

@@ -200,12 +200,13 @@ class BatchVerbsTest {
                         "GET " + ROOT + "/sweep/results",
                         200,
                         "{\"results\":[{\"index\":1,\"state\":\"failed\",\"outcome\":\"timed_out\",\"tries\":2,\"taskId\":\"sweep.t.1.2\",\"agentId\":\"a\"}]}");
+        master.answer("GET /moorage/v1/agents", 200, "{\"agents\":[{\"id\":\"a\",\"hostname\":\"node1\"}]}");
         // when
         var result = terminal.run("batch", "results", "sweep", "--failed");
         // then
         assertThat(result.output())
-                .contains("0   failed      7          1   sweep.t.0.1   a")
-                .contains("1   failed   timed out          2   sweep.t.1.2   a");
+                .contains("0   failed      7          1   sweep.t.0.1   node1")
+                .contains("1   failed   timed out          2   sweep.t.1.2   node1");
         assertThat(master.requests())
                 .contains(
                         "GET " + ROOT + "/sweep/results?state=failed&from=0",

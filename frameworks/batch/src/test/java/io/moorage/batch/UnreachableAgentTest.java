@@ -58,6 +58,8 @@ class UnreachableAgentTest {
 
         assertThat(states()).containsExactly("failed", "succeeded");
         assertThat(host.tasks()).hasSize(2);
+        assertThat(host.get("/job").at("/lastFailures/0/sentence").asText())
+                .containsPattern("agent \\w+ is unreachable");
     }
 
     @Test

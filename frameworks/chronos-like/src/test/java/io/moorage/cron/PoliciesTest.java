@@ -76,6 +76,7 @@ class PoliciesTest extends CronScenario {
 
         host.settle(4);
         assertThat(history("once", "outcome")).containsExactly("LOST");
+        assertThat(history("once", "message").getFirst()).matches("Agent '[^']+' \\(a1\\) has been unreachable.*");
         assertThat(host.tasksOn(other)).extracting(task -> task.info().name()).containsExactly("again");
         host.agentUp(agent);
         assertThat(lost.killWanted()).isTrue();

@@ -121,6 +121,32 @@ class ResidentWorldsTest {
         assertThat(volumesOnDisk()).hasSize(1).isNotEqualTo(data);
     }
 
+    @Test
+    void shouldKeepRestoreAndPurgeTheVolumeOfARemovedPod() {
+        var pod = """
+                {'id':'/p','volumes':[{'name':'data','persistent':{'size':64}}],'containers':[
+                 {'name':'a','exec':{'command':{'shell':'one'}},'resources':{'cpus':1,'mem':32},
+                  'volumeMounts':[{'name':'data','mountPath':'store'}]}]}""";
+        send("POST", "/v2/pods", pod);
+        var data = volumesOnDisk();
+
+        send("DELETE", "/moorage/v1/workloads/pod/p", "");
+        assertThat(reserved()).isEqualTo(Resources.of(0, 0, 64));
+        assertThat(keptUntil()).isBetween(inHours(23), inHours(24));
+
+        send("POST", VOLUMES + "restore", naming(data, "/p"));
+        send("POST", "/v2/pods", pod);
+        assertThat(cluster.tasks()).hasSize(1);
+        assertThat(volumesOnDisk()).hasSize(1).isEqualTo(data);
+
+        send("DELETE", "/v2/pods/p", "");
+        send("POST", "/v2/pods", pod);
+        assertThat(volumesOnDisk()).hasSize(2).containsAll(data);
+
+        send("DELETE", "/moorage/v1/workloads/pod/p?purge=true", "");
+        assertThat(volumesOnDisk()).isEqualTo(data);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldKeepOnlyTheDiskOfARemovedAppThroughRandomFaults(long seed) {

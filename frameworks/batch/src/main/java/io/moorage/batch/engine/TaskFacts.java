@@ -7,6 +7,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.BackoffPolicy;
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.task.InstanceListener;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,8 +87,8 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     job,
                     task,
                     outcome,
-                    "agent '%s' is unreachable, and the task may still be running there."
-                            .formatted(task.agentId().value()));
+                    "agent %s is unreachable, and the task may still be running there."
+                            .formatted(AgentLabel.suffix(task.agentId())));
             boolean attemptsLeft = job.tries(task.ordinal()) + 1
                     < Math.max(2, definition.retry().attempts());
             endAttempt(

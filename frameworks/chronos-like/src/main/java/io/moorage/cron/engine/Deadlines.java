@@ -5,6 +5,7 @@ import io.moorage.cron.engine.Instance.Stop;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
+import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,9 +76,9 @@ final class Deadlines {
             attempts.lost(
                     turn,
                     instance,
-                    "Agent '%s' has been unreachable for %s."
+                    "Agent %s has been unreachable for %s."
                             .formatted(
-                                    instance.agentId().value(),
+                                    AgentLabel.of(instance.agentId(), instance.host()),
                                     Duration.between(instance.unreachableSince().get(), turn.now())
                                             .truncatedTo(ChronoUnit.SECONDS)));
         } else {
