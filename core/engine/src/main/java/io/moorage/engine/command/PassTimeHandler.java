@@ -15,6 +15,7 @@ import io.moorage.engine.change.OfferEnd.Cause;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.LiveAgent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,7 +59,6 @@ final class PassTimeHandler {
     }
 
     private static void agentReturn(View view, Result.Draft draft, AgentId id, Instant now) {
-
         var agent = view.agent(id);
         boolean neverCame = view.live().awaited().containsKey(id);
         boolean stayedAway = agent.flatMap(LiveAgent::disconnectedAt).isPresent();
@@ -75,15 +75,19 @@ final class PassTimeHandler {
                     TaskState.TASK_UNREACHABLE,
                     StatusReason.AGENT_REMOVED,
                     "Agent '%s' has not responded for %d s."
-                            .formatted(
-                                    known.info().hostname(),
-                                    view.config().agentAwayMax().toSeconds()),
+                            .formatted(known.info().hostname(), secondsAway(view, known, now)),
                     now);
             draft.change(new AgentRemoved(id));
         });
         Outbox.everybody(view, draft, new SchedulerEvent.Failure(id));
         Outbox.everybody(view, draft, new SchedulerEvent.AgentRecovered(id, AgentFate.UNREACHABLE));
         Recoveries.settle(view, draft, id, Map.of(), now);
+    }
+
+    /** At least the limit, because the clock may have been set back meanwhile. */
+    private static long secondsAway(View view, LiveAgent agent, Instant now) {
+        var away = Duration.between(agent.disconnectedAt().orElse(now), now);
+        return Math.max(away.toSeconds(), view.config().agentAwayMax().toSeconds());
     }
 
     /** What was reserved or created on it is not given up unless an operator says so. */
