@@ -1,8 +1,8 @@
 package io.moorage.workload.launch;
 
 import io.moorage.api.Experimental;
+import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.offer.Verdict;
-import io.moorage.workload.state.ClockCorrection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.moorage.batch.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
+import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.state.StateReader;
-import io.moorage.workload.state.StoredTime;
 import java.util.List;
 import java.util.SortedMap;
 

@@ -2,7 +2,7 @@ package io.moorage.cron.engine;
 
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Missed;
-import io.moorage.workload.state.ClockCorrection;
+import io.moorage.workload.clock.ClockCorrection;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.moorage.cron.engine;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.workload.Turn;
-import io.moorage.workload.state.ClockCorrection;
+import io.moorage.workload.clock.ClockCorrection;
 import io.moorage.workload.task.InstanceListener;
 import java.time.Instant;
 

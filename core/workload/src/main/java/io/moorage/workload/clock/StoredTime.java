@@ -1,4 +1,4 @@
-package io.moorage.workload.state;
+package io.moorage.workload.clock;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Experimental;

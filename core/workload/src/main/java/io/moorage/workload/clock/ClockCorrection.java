@@ -1,4 +1,4 @@
-package io.moorage.workload.state;
+package io.moorage.workload.clock;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.ObjectNode;

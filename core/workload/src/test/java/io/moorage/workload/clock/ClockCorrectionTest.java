@@ -1,4 +1,4 @@
-package io.moorage.workload.state;
+package io.moorage.workload.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
