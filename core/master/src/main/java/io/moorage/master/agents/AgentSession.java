@@ -4,7 +4,6 @@ import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
-import io.moorage.endpoints.WebSockets;
 import io.moorage.engine.command.Command;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;
@@ -267,7 +266,6 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
         if (!socket.isClosed()) {
             socket.shutdown(0, java.util.concurrent.TimeUnit.MILLISECONDS);
         }
-        links.vertx().setTimer(WebSockets.CLOSE_MILLIS_MAX, timer -> WebSockets.abort(socket));
     }
 
     private static String shortened(String sentence) {

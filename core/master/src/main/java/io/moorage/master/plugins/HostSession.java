@@ -1,7 +1,6 @@
 package io.moorage.master.plugins;
 
 import io.moorage.codec.CodecException;
-import io.moorage.endpoints.WebSockets;
 import io.moorage.hosting.RemoteFailureException;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
@@ -160,7 +159,7 @@ final class HostSession {
         var ascii = sentence.replaceAll("[^ -~]", "?");
         socket.close(POLICY_VIOLATION, ascii.substring(0, Math.min(CLOSE_REASON_CHARS_MAX, ascii.length())));
         // A peer that does not read never sees the close; its connection must end all the same.
-        links.vertx().setTimer(WebSockets.CLOSE_MILLIS_MAX, timer -> WebSockets.abort(socket));
+        links.vertx().setTimer(1_000, timer -> socket.shutdown(0, TimeUnit.MILLISECONDS));
         closed();
     }
 
