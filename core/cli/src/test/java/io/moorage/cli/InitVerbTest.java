@@ -31,7 +31,8 @@ class InitVerbTest {
                 submit(terminal, init(kind, "my-" + kind), "--detach");
                 submit(terminal, init(kind, "007").replaceAll("(?m)^#(?=[a-z]|  )", ""), "--dry-run");
             }
-            assertThat(terminal.run("jobs", "my-cron", "--now").exitCode()).isZero();
+            var started = terminal.run("jobs", "my-cron", "--now");
+            assertThat(started.exitCode()).as(started.toString()).isZero();
 
             // then
             assertThat(terminal.run("ps").output()).contains("my-service", "my-cron", "my-batch");

@@ -59,6 +59,13 @@ paths:
                 required: [violations]
                 properties:
                   violations: {$ref: '#/components/schemas/Labels'}
+                  clock:
+                    type: object
+                    description: The scheduler's time, and its warnings about steps of the clock.
+                    required: [nowMillis, warnings]
+                    properties:
+                      nowMillis: {type: integer}
+                      warnings: {type: array, items: {type: string}}
   /explain/work/{pluginId}/{workloadId}:
     parameters:
       - {name: pluginId, in: path, required: true, schema: {type: string}}
