@@ -31,8 +31,9 @@ class InitVerbTest {
                 submit(terminal, init(kind, "my-" + kind), "--detach");
                 submit(terminal, init(kind, "007").replaceAll("(?m)^#(?=[a-z]|  )", ""), "--dry-run");
             }
+            // In the first minute after a slot, the new job is already running that slot.
             var started = terminal.run("jobs", "my-cron", "--now");
-            assertThat(started.exitCode()).as(started.toString()).isZero();
+            assertThat(started.output() + started.errors()).containsAnyOf("was triggered", "still active");
 
             // then
             assertThat(terminal.run("ps").output()).contains("my-service", "my-cron", "my-batch");
