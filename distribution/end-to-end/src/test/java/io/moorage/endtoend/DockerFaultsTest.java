@@ -116,6 +116,8 @@ class DockerFaultsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldReplaceElsewhereWhatAKilledAgentRan() throws Exception {
         // given
         network = new OneNetwork(IMPATIENT_SECONDS);
