@@ -217,16 +217,24 @@ public final class Authority {
     /** Whether the caller may use a plugin's routes, which show all its tasks unless it separates tenants. */
     public boolean mayUse(Caller caller, PluginId plugin, boolean reads) {
         var sight = sight(caller);
-        var id = loop.published().state().decided().plugin(plugin).frameworkId();
-        var its = id.flatMap(this::framework);
-        boolean sees = id.filter(known -> shares(sight, known)).isPresent()
-                || its.map(info -> sight.framework(info) && sight.tasks(info)).orElse(sight == Sight.ALL);
+        // The state that validated the token: between two leaders, only a standby's copy has the plugin's framework.
+        var decided = loop.readable().state().decided();
+        var its = decided.plugin(plugin).frameworkId().flatMap(decided::framework);
+        boolean sees = its.filter(sight::shares).isPresent()
+                || its.map(DecidedFramework::info)
+                        .map(info -> sight.framework(info) && sight.tasks(info))
+                        .orElse(sight == Sight.ALL);
         return sees
                 && (reads
                         || (!caller.readOnly()
                                 && (caller.owner()
                                         || acls.allow(
                                                 Action.USE_PLUGIN, caller.principal(), Optional.of(plugin.value())))));
+    }
+
+    /** Whether this master has the state on which {@link #mayUse} depends. */
+    boolean hasState() {
+        return loop.readable().leads();
     }
 
     /** Whether a plugin is listed for the caller. The ID of an unreadable zip is empty. */

@@ -98,6 +98,9 @@ public final class Gate {
             enter(context, reads(context) ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE, caller -> {
                 if (authority.mayUse(caller, plugin.get(), reads(context))) {
                     let(context, caller);
+                } else if (!authority.hasState()) {
+                    context.response().setStatusCode(503).putHeader("retry-after", "1");
+                    json(context, "This master is not the leader and cannot authorize the request yet.");
                 } else {
                     forbid(
                             context,
