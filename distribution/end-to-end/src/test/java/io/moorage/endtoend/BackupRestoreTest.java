@@ -129,6 +129,7 @@ class BackupRestoreTest {
         moor("run --detach ~/array.json");
         moor("backup ~/backup");
         moor("rm renewed");
+        awaitRemovals();
         startOnVolume("renewed", "red", "");
         startOnVolume("repeated", "red", "");
         startOnVolume("forgotten", "red", "");
@@ -175,6 +176,7 @@ class BackupRestoreTest {
         assertThat(removed).contains("kept until", "moor volume restore /db");
         assertThat(run("volume restore db other").text()).contains("not in role 'red'");
         moor("rm other");
+        awaitRemovals();
         startOnVolume("db", "red", "");
         var empty = volumeOf("db", "in-use");
         var team = Json.read(moor("token create red --role red --secret ~/secret -o json"));
@@ -249,6 +251,13 @@ class BackupRestoreTest {
                                 && volume.path("status").asText().equals(status))
                         .map(volume -> volume.path("id").asText())
                         .findFirst());
+    }
+
+    /** A removal locks its app until the tasks have stopped. */
+    private void awaitRemovals() {
+        await(
+                "no deployment is in progress",
+                () -> Optional.of(moor("deployments")).filter(list -> list.contains("No deployments")));
     }
 
     private void awaitStarts(String volume, int starts) {
