@@ -81,6 +81,10 @@ final class KeeperLink implements AutoCloseable {
             keeper = null;
             return running;
         } catch (KeeperUnavailableException e) {
+            // Closing the runtime interrupts the attempt. A keeper started then would outlive its agent.
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
             LOG.debug("No keeper is listening yet: {}", e.getMessage());
         }
         try {

@@ -10,12 +10,38 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeeperLinkTest {
+    @TempDir
+    Path home;
+
     @Test
-    void shouldWaitForASlowKeeperInsteadOfStartingMore(@TempDir Path home) throws Exception {
+    void shouldWaitForASlowKeeperInsteadOfStartingMore() throws Exception {
+        var started = processesStartedBy(link -> {
+            for (int attempt = 0; attempt < 3; attempt++) {
+                assertThatThrownBy(link::client).isInstanceOf(KeeperUnavailableException.class);
+            }
+        });
+
+        assertThat(started).hasSize(1);
+    }
+
+    @Test
+    void shouldStartNoKeeperWhenTheConnectionAttemptIsInterrupted() throws Exception {
+        var started = processesStartedBy(link -> {
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(link::client).isInstanceOf(KeeperUnavailableException.class);
+            assertThat(Thread.interrupted()).isTrue();
+        });
+
+        assertThat(started).isEmpty();
+    }
+
+    /** The link's keeper never listens. */
+    private List<ProcessHandle> processesStartedBy(Consumer<KeeperLink> action) throws Exception {
         var java = Files.createDirectory(home.resolve("bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\nexec /usr/bin/tail -f \"$0\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
@@ -30,9 +56,7 @@ class KeeperLinkTest {
         var before = ProcessHandle.current().children().toList();
 
         try (var link = new KeeperLink(config, task -> {}, task -> {}, () -> {})) {
-            for (int attempt = 0; attempt < 3; attempt++) {
-                assertThatThrownBy(link::client).isInstanceOf(KeeperUnavailableException.class);
-            }
+            action.accept(link);
         }
 
         var started = ProcessHandle.current()
@@ -40,6 +64,6 @@ class KeeperLinkTest {
                 .filter(child -> !before.contains(child))
                 .toList();
         started.forEach(ProcessHandle::destroyForcibly);
-        assertThat(started).hasSize(1);
+        return started;
     }
 }
