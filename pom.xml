@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.moorage</groupId>
   <artifactId>moorage</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Moorage</name>
   <description>A framework-hosting cluster manager that carries on what Apache Mesos began.</description>
@@ -15,6 +15,7 @@
     <module>core/trust</module>
     <module>core/codec</module>
     <module>core/wire</module>
+    <module>core/protocol</module>
     <module>core/endpoints</module>
     <module>core/discovery</module>
     <module>core/workload</module>

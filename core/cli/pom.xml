@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.moorage</groupId>
     <artifactId>moorage</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>moorage-cli</artifactId>
@@ -13,6 +13,11 @@
   <description>The verbs of moor: those that speak to a master over HTTP, and those that are a master, an agent or both.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-protocol</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-master</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.moorage</groupId>
     <artifactId>moorage</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>moorage-master</artifactId>
@@ -13,6 +13,11 @@
   <description>The edge of a master: its loop, agent links, plugins and HTTP.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-protocol</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-engine</artifactId>

@@ -3,7 +3,7 @@
   <parent>
     <artifactId>moorage</artifactId>
     <groupId>io.moorage</groupId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <modelVersion>4.0.0</modelVersion>

@@ -494,7 +494,7 @@ public final class Master implements AutoCloseable {
 
     private static String version() {
         var version = Master.class.getPackage().getImplementationVersion();
-        return version == null ? "0.1.0-SNAPSHOT" : version;
+        return version == null ? "0.3.0-SNAPSHOT" : version;
     }
 
     /** All that is mounted, for the test that walks it. */
