@@ -13,7 +13,13 @@
   <description>Jobs at times and after other jobs, described and steered as Chronos' were; a plugin zip of the master.</description>
 
   <dependencies>
-    <!-- All come from the host, parent first (DESIGN R5): the zip carries only its own classes. -->
+    <!-- Bundled in the zip. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-framework-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The master provides these. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-api</artifactId>

@@ -13,7 +13,13 @@
   <description>Clusters of Ray, Hadoop, Flink and other engines, described by templates.</description>
 
   <dependencies>
-    <!-- The master provides these, so the zip contains only its own classes. -->
+    <!-- Bundled in the zip. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-framework-common</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The master provides these. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-api</artifactId>
