@@ -106,7 +106,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- JUnit tags and test tiers: docs/development.md. -->
+    <!-- JUnit tags and test tiers: docs/extend/development.md. -->
     <moorage.test.excludedGroups>full</moorage.test.excludedGroups>
     <moorage.test.skipCompile>false</moorage.test.skipCompile>
     <!-- Most test JVMs exit before the optimizing compiler pays off. Long suites clear this property. -->

@@ -1,4 +1,4 @@
-"""A small Spark job with a shuffle. See docs/spark.md."""
+"""A small Spark job with a shuffle. See docs/workloads/spark.md."""
 
 from operator import add
 

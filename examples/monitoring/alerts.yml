@@ -1,4 +1,4 @@
-# Prometheus alert rules for one Moorage cluster. docs/monitoring.md explains what to do about each alert.
+# Prometheus alert rules for one Moorage cluster. docs/operate/monitoring.md explains what to do about each alert.
 groups:
   - name: moorage
     rules:

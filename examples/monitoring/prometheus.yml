@@ -1,4 +1,4 @@
-# Scrapes a Moorage cluster; see docs/monitoring.md. Replace 127.0.0.1:5050 with your master's address.
+# Scrapes a Moorage cluster; see docs/operate/monitoring.md. Replace 127.0.0.1:5050 with your master's address.
 # With authentication, uncomment "authorization". With TLS, also uncomment "scheme" and "tls_config", and use https URLs.
 global:
   scrape_interval: 15s

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# "./moor test": selects a tier of tests and runs it (see docs/development.md). Sourced by ./moor.
+# "./moor test": selects a tier of tests and runs it (see docs/extend/development.md). Sourced by ./moor.
 
 # shellcheck source=distribution/launcher/scripts/test-setup.sh
 . "$root/distribution/launcher/scripts/test-setup.sh"

@@ -134,7 +134,7 @@ public final class DockerOptions {
                     .formatted(
                             parameter.key(),
                             replacement == null
-                                    ? "see docs/docker-parameters.md"
+                                    ? "see docs/reference/docker-parameters.md"
                                     : "set the task's " + replacement + " instead"));
         }
         return syntax.values().matcher(parameter.value()).matches()

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "master",
         description = "Run a master in the foreground; SIGTERM or Ctrl-C stops it cleanly.",
-        footer = {"", "Also accepts mesos-master flags; see docs/mesos-flags.md."})
+        footer = {"", "Also accepts mesos-master flags; see docs/reference/mesos-flags.md."})
 final class MasterVerb extends HostVerb {
     @Mixin
     private MasterOptions options = new MasterOptions();

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** One binary WebSocket message between an exec client and an agent: a type byte and a payload. See docs/exec.md. */
+/** One binary WebSocket message between an exec client and an agent: a type byte and a payload. See docs/workloads/exec.md. */
 public record ExecFrame(Type type, Blob payload) {
     /** Where the client and the agent connect to the master, each with its own {@code ticket} parameter. */
     public static final String PATH = "/moorage/v1/exec";

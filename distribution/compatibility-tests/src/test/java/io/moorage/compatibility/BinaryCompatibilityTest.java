@@ -33,7 +33,7 @@ class BinaryCompatibilityTest {
     @EnumSource
     void shouldKeepEveryReleasedClassAndMethod(Release release) throws Exception {
         assertThat(incompatibilities(release.fixture(ApiSignatures.API), jar("current", ApiSignatures.read())))
-                .as("Changes that break released plugins; see docs/upgrades.md")
+                .as("Changes that break released plugins; see docs/operate/upgrades.md")
                 .isEmpty();
     }
 
@@ -45,7 +45,7 @@ class BinaryCompatibilityTest {
                 Path.of("../../frameworks/spark/target/classes"));
 
         assertThat(incompatibilities(release.fixture(ApiSignatures.DRIVERS), jar("current", current)))
-                .as("Changes that break released frameworks; see docs/upgrades.md")
+                .as("Changes that break released frameworks; see docs/operate/upgrades.md")
                 .isEmpty();
     }
 

@@ -32,7 +32,7 @@ class CapabilityDecisionsTest {
                 .toList();
 
         assertThat(undecided(transmitted, golden, release.capabilities()))
-                .as("New transmitted elements without @Compatible or a new capability; see docs/upgrades.md")
+                .as("New transmitted elements without @Compatible or a new capability; see docs/operate/upgrades.md")
                 .isEmpty();
     }
 

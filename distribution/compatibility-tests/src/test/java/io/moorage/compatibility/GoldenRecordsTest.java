@@ -34,7 +34,7 @@ class GoldenRecordsTest {
             var rewritten = format.encode(format.decode(golden.bytes()));
 
             assertThat(Trees.losses(format.name(), format.tree(golden.bytes()), format.tree(rewritten)))
-                    .as("Changes to a format of the %s release; see docs/upgrades.md", release)
+                    .as("Changes to a format of the %s release; see docs/operate/upgrades.md", release)
                     .isEmpty();
             assertThat(GoldenRecord.of(format, golden.bytes())).isEqualTo(golden);
         }

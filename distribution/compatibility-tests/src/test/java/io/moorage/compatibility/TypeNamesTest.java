@@ -21,7 +21,7 @@ class TypeNamesTest {
             subtypes.removeIf(subtype -> ((Class<?>) subtype).isInterface());
             assertThat(subtypes)
                     .filteredOn(subtype -> !subtype.isAnnotationPresent(TypeName.class))
-                    .as("Records without @TypeName; see docs/upgrades.md")
+                    .as("Records without @TypeName; see docs/operate/upgrades.md")
                     .isEmpty();
             assertThat(subtypes)
                     .map(subtype -> subtype.getAnnotation(TypeName.class).value())

@@ -119,7 +119,7 @@ class ArchiveTest {
 
     @Test
     void shouldContainTheManualWithoutBrokenLinks() throws IOException {
-        assertThat(moorage.root().resolve("docs/services.md")).isNotEmptyFile();
+        assertThat(moorage.root().resolve("docs/workloads/services.md")).isNotEmptyFile();
         assertThat(MarkdownLinks.broken(moorage.root())).isEmpty();
     }
 

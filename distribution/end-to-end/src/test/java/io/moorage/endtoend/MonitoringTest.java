@@ -139,7 +139,7 @@ class MonitoringTest {
             // With a threshold that every value passes, a result proves that the operands' labels match.
             prometheus.await(expression.replaceAll("([<>]|==) [0-9.]+", "!= -1").replace("absent", ""));
             assertThat(rule.path("health").asText()).isEqualTo("ok");
-            assertThat(AuthorShell.ROOT.resolve("docs/monitoring.md"))
+            assertThat(AuthorShell.ROOT.resolve("docs/operate/monitoring.md"))
                     .content()
                     .contains("### " + rule.path("name").asText());
         }

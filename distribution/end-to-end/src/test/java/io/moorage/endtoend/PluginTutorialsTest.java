@@ -22,7 +22,7 @@ class PluginTutorialsTest {
         var source = Files.readString(
                 AuthorShell.ROOT.resolve("plugins/example-crew/src/main/java/io/moorage/crew/%s.java".formatted(name)));
 
-        assertThat(Files.readString(AuthorShell.ROOT.resolve("docs/your-first-workload-kind.md")))
+        assertThat(Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-workload-kind.md")))
                 .contains(source.replace("io.moorage.crew", "demo"));
     }
 
@@ -30,7 +30,7 @@ class PluginTutorialsTest {
     @CsvSource({"scheduler, hello", "isolator, guard", "resource-type, licenses", "workload-kind, crew"})
     void shouldLeadFromAnEmptyDirectoryToARunningPlugin(String kind, String project) throws IOException {
         var tutorial =
-                Tutorial.read(Files.readString(AuthorShell.ROOT.resolve("docs/your-first-%s.md".formatted(kind))));
+                Tutorial.read(Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-%s.md".formatted(kind))));
         assertThat(tutorial.steps()).hasSizeGreaterThan(10);
 
         try (var shell = new AuthorShell(project)) {

@@ -1,4 +1,4 @@
-/** Annotations that keep stored and transmitted records compatible across releases. See {@code docs/upgrades.md}. */
+/** Annotations that keep stored and transmitted records compatible across releases. See {@code docs/operate/upgrades.md}. */
 @NullMarked
 package io.moorage.api.format;
 

@@ -170,7 +170,7 @@ class MesosArgumentsTest {
     @Test
     void shouldBeDocumentedRowByRow() throws IOException {
         // given
-        var page = Path.of("../../docs/mesos-flags.md");
+        var page = Path.of("../../docs/reference/mesos-flags.md");
         var text = Files.readString(page);
         int begin = text.indexOf("| flag |");
 

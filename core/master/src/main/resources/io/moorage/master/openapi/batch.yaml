@@ -218,7 +218,7 @@ components:
               type: array
               items: {allOf: [{$ref: '#/components/schemas/BatchWork'}, {$ref: '#/components/schemas/StepLinks'}]}
     BatchWork:
-      description: See docs/batch.md and docs/task-fields.md.
+      description: See docs/workloads/batch.md and docs/reference/task-fields.md.
       type: object
       properties:
         command: {type: string}

@@ -56,7 +56,7 @@ paths:
       parameters:
         - {name: ticket, in: query, required: true, schema: {type: string}}
       responses:
-        '101': {description: A WebSocket with the protocol of docs/exec.md.}
+        '101': {description: A WebSocket with the protocol of docs/workloads/exec.md.}
   /usage/tasks:
     get:
       operationId: listTaskUsage

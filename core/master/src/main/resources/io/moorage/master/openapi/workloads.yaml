@@ -84,7 +84,7 @@ paths:
       summary: Get a bundled engine template
       responses:
         '200':
-          description: The template; docs/engine-templates.md describes its fields.
+          description: The template; docs/workloads/engine-templates.md describes its fields.
           content:
             application/json:
               schema:

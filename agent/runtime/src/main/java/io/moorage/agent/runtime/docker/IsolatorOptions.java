@@ -34,7 +34,7 @@ public final class IsolatorOptions {
                     || ONLY_FOR_TASKS.contains(name)
                     || DockerLimits.OPTIONS.contains(name)) {
                 throw new IllegalArgumentException(
-                        "unknown Docker option '%s'; see docs/agent-extensions.md".formatted(name));
+                        "unknown Docker option '%s'; see docs/extend/agent-extensions.md".formatted(name));
             }
             DockerOptions.problem(option).ifPresent(problem -> {
                 throw new IllegalArgumentException(problem);

@@ -76,7 +76,7 @@ public final class CgroupIsolator implements Isolator {
     }
 
     private static String missing(Cgroups cgroups) {
-        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/cgroups.md."
+        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/operate/cgroups.md."
                 .formatted(cgroups.missing());
     }
 
