@@ -29,8 +29,8 @@ class PluginTutorialsTest {
     @ParameterizedTest
     @CsvSource({"scheduler, hello", "isolator, guard", "resource-type, licenses", "workload-kind, crew"})
     void shouldLeadFromAnEmptyDirectoryToARunningPlugin(String kind, String project) throws IOException {
-        var tutorial =
-                Tutorial.read(Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-%s.md".formatted(kind))));
+        var tutorial = Tutorial.read(
+                Files.readString(AuthorShell.ROOT.resolve("docs/extend/your-first-%s.md".formatted(kind))));
         assertThat(tutorial.steps()).hasSizeGreaterThan(10);
 
         try (var shell = new AuthorShell(project)) {
