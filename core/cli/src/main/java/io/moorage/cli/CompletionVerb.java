@@ -3,6 +3,7 @@ package io.moorage.cli;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.help.CompletionScript;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +34,7 @@ final class CompletionVerb extends Verb {
     }
 
     @Override
-    ExitCode run() {
+    protected ExitCode run() {
         String bash = CompletionScript.generate(Moor.commands(surroundings()), checkout);
         String script = shell == Shell.zsh ? CompletionScript.forZsh(bash) : bash;
         answer(Json.object().put("shell", shell.name()).put("script", script));

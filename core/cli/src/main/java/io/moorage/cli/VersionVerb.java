@@ -3,6 +3,7 @@ package io.moorage.cli;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.host.HostVersion;
 import picocli.CommandLine.Command;
 
@@ -13,7 +14,7 @@ final class VersionVerb extends Verb {
     }
 
     @Override
-    ExitCode run() {
+    protected ExitCode run() {
         String java = Runtime.version().toString();
         answer(Json.object().put("moorage", HostVersion.text()).put("java", java));
         say("Moorage %s (Java %s)".formatted(HostVersion.text(), java));

@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A master that answers what was recorded of a real one, and remembers what it was asked. */
-final class FakeMaster implements AutoCloseable {
+public final class FakeMaster implements AutoCloseable {
     private static final Path RECORDED = Path.of("src/test/resources/recorded");
 
     private record Reply(int status, String type, String body) {}
@@ -30,7 +30,7 @@ final class FakeMaster implements AutoCloseable {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> bodies = new CopyOnWriteArrayList<>();
 
-    FakeMaster() throws IOException {
+    public FakeMaster() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
         server.setExecutor(threads);
@@ -50,22 +50,22 @@ final class FakeMaster implements AutoCloseable {
     }
 
     /** What a request is answered, without its query; of several answers the last one stays. */
-    FakeMaster answer(String request, int status, String body) {
+    public FakeMaster answer(String request, int status, String body) {
         return answer(request, status, "application/json", body);
     }
 
-    FakeMaster answer(String request, int status, String type, String body) {
+    public FakeMaster answer(String request, int status, String type, String body) {
         replies.computeIfAbsent(request, absent -> new ArrayDeque<>()).add(new Reply(status, type, body));
         return this;
     }
 
     /** The same, and what was to be answered before is forgotten. */
-    FakeMaster answerNow(String request, int status, String body) {
+    public FakeMaster answerNow(String request, int status, String body) {
         replies.remove(request);
         return answer(request, status, body);
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -74,7 +74,7 @@ final class FakeMaster implements AutoCloseable {
         return List.copyOf(requests);
     }
 
-    List<String> bodies() {
+    public List<String> bodies() {
         return List.copyOf(bodies);
     }
 

@@ -2,7 +2,7 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cli.plugin.OperatorZips;
+import io.moorage.cli.plugins.OperatorZips;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

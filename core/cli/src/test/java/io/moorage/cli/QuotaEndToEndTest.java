@@ -2,8 +2,8 @@ package io.moorage.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.service.Agents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

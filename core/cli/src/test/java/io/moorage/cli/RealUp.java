@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A real {@code up} in a process of its own, with its own home and data; its tasks end with {@link #close}. */
-final class RealUp implements AutoCloseable {
+public final class RealUp implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final Path home;
@@ -21,12 +21,12 @@ final class RealUp implements AutoCloseable {
     private final Terminal terminal;
 
     /** What may become true as the cluster goes on. */
-    interface Condition {
+    public interface Condition {
         boolean holds() throws Exception;
     }
 
     /** @param frameworks folders below {@code frameworks} whose zips are the bundled plugins */
-    RealUp(String... frameworks) throws IOException {
+    public RealUp(String... frameworks) throws IOException {
         // A socket's path is short, and the names that JUnit gives are long.
         home = Files.createTempDirectory("moor");
         data = home.resolve("d");
@@ -46,12 +46,12 @@ final class RealUp implements AutoCloseable {
         return data;
     }
 
-    Terminal terminal() {
+    public Terminal terminal() {
         return terminal;
     }
 
     /** Starts it, and waits until it is ready. */
-    void start(String... more) {
+    public void start(String... more) {
         var command = Stream.concat(
                 Stream.of("up", "--detach", "--http", "127.0.0.1:0", "--data", data.toString()), Stream.of(more));
         var up = terminal.run(command.toArray(String[]::new));
@@ -67,12 +67,12 @@ final class RealUp implements AutoCloseable {
     }
 
     /** Looks again with each event of the cluster: tasks that start and end are events. */
-    void await(String what, Condition condition) throws Exception {
+    public void await(String what, Condition condition) throws Exception {
         await(terminal.master(), what, condition);
     }
 
     /** Likewise, where one is asked who one is. */
-    void await(MasterClient master, String what, Condition condition) throws Exception {
+    public void await(MasterClient master, String what, Condition condition) throws Exception {
         long until = System.nanoTime() + PATIENCE.toNanos();
         try (var events = master.events("/moorage/v1/events")) {
             while (!condition.holds()) {

@@ -20,17 +20,17 @@ import java.util.Map;
 import java.util.Properties;
 
 /** Runs command lines as a shell would, in this process. */
-record Terminal(Path home, Map<String, String> environment) {
-    static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
+public record Terminal(Path home, Map<String, String> environment) {
+    public static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
     /** What one command line left behind. */
-    record Result(int exitCode, String output, String errors) {
-        JsonNode json() throws IOException {
+    public record Result(int exitCode, String output, String errors) {
+        public JsonNode json() throws IOException {
             return new ObjectMapper().readTree(output);
         }
     }
 
-    static Terminal at(FakeMaster master, Path home) {
+    public static Terminal at(FakeMaster master, Path home) {
         return new Terminal(home, Map.of("MOOR_MASTER", master.address()));
     }
 
@@ -45,12 +45,12 @@ record Terminal(Path home, Map<String, String> environment) {
         return new MasterClient(MasterAddress.parse(current.getProperty("master"), "test"), "test");
     }
 
-    Result run(String... args) {
+    public Result run(String... args) {
         return run(() -> NOW, args);
     }
 
     /** At another time. */
-    Result run(InstantSource clock, String... args) {
+    public Result run(InstantSource clock, String... args) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         var variables = new HashMap<>(environment);

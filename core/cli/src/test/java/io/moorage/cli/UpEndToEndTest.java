@@ -3,8 +3,8 @@ package io.moorage.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.service.App;
-import io.moorage.cli.service.Following;
+import io.moorage.cli.workload.service.App;
+import io.moorage.cli.workload.service.Following;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.moorage.cli.events;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.service.Task;
+import io.moorage.cli.tasks.client.Task;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.change.Change;

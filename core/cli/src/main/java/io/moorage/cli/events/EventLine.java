@@ -1,6 +1,6 @@
 package io.moorage.cli.events;
 
-import io.moorage.cli.service.Task;
+import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.master.changes.Notice;
 import io.moorage.master.changes.Subject;

@@ -1,4 +1,4 @@
-/** Turns the event stream of a master into readable lines. */
+/** The command that prints the event stream of a master. */
 @NullMarked
 package io.moorage.cli.events;
 

@@ -1,4 +1,4 @@
-/** What the master and its frameworks say of why something waits. */
+/** The command that explains why work is waiting. */
 @NullMarked
 package io.moorage.cli.explain;
 

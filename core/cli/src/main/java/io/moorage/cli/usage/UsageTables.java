@@ -3,7 +3,7 @@ package io.moorage.cli.usage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.service.Task;
+import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,4 +1,4 @@
-/** The output of {@code moor top} and {@code moor usage}. */
+/** Queries and tables of resource usage. */
 @NullMarked
 package io.moorage.cli.usage;
 

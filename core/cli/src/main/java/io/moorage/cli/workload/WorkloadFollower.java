@@ -3,7 +3,7 @@ package io.moorage.cli.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Outage;
-import io.moorage.cli.explain.Causes;
+import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.moorage.cli.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.explain.Causes;
+import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.text.Table;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-/** The client of the workload API, which is the same for every kind. */
+/** Commands that run, show, scale and remove workloads of every kind. */
 @NullMarked
 package io.moorage.cli.workload;
 

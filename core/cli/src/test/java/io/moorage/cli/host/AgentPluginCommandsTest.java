@@ -9,7 +9,7 @@ import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.plugin.LocalAgents;
+import io.moorage.cli.plugins.LocalAgents;
 import io.moorage.hosting.SettingChanges;
 import java.io.IOException;
 import java.nio.file.FileSystems;

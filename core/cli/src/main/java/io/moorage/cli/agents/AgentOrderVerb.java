@@ -1,0 +1,88 @@
+package io.moorage.cli.agents;
+
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Decides something of an agent that needs no more words. */
+public abstract class AgentOrderVerb extends AskingVerb {
+    @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
+    private String agent = "";
+
+    AgentOrderVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    /** As the API calls it. */
+    abstract String order();
+
+    /** What is so now. */
+    abstract String done(String name);
+
+    @Override
+    protected ExitCode run() {
+        var agents = new Agents(master());
+        String id = agents.find(agent);
+        var name = agents.names().apply(id);
+        answer(agents.decide(id, order(), Optional.empty()).json());
+        say(done(name));
+        return ExitCode.OK;
+    }
+
+    @Command(name = "deactivate", description = "Stop offering an agent's resources; its tasks keep running.")
+    public static final class Deactivate extends AgentOrderVerb {
+        public Deactivate(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        String order() {
+            return "deactivate";
+        }
+
+        @Override
+        String done(String name) {
+            return "Deactivated agent '%s'. To undo: moor reactivate %s".formatted(name, name);
+        }
+    }
+
+    @Command(name = "reactivate", description = "Resume offers from a deactivated or drained agent.")
+    public static final class Reactivate extends AgentOrderVerb {
+        public Reactivate(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        String order() {
+            return "reactivate";
+        }
+
+        @Override
+        String done(String name) {
+            return "Reactivated agent '%s'.".formatted(name);
+        }
+    }
+
+    @Command(
+            name = "mark-gone",
+            description = "Permanently remove an agent with its tasks, reservations and volumes.",
+            footer = {"", "This cannot be undone. If the agent reconnects, it kills its tasks and exits."})
+    public static final class MarkGone extends AgentOrderVerb {
+        public MarkGone(Surroundings surroundings) {
+            super(surroundings);
+        }
+
+        @Override
+        String order() {
+            return "gone";
+        }
+
+        @Override
+        String done(String name) {
+            return "Marked agent '%s' as gone.".formatted(name);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.moorage.cli.agents;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The agents of a cluster, and what an operator decides of one. */
+public final class Agents {
+    private static final String ROOT = "/moorage/v1/agents";
+
+    /** Operators must be able to find and remove an agent that a restarted master is waiting for. */
+    private static final String PARTIAL = "?partial=true";
+
+    private final MasterClient master;
+
+    public Agents(MasterClient master) {
+        this.master = master;
+    }
+
+    public JsonNode all() {
+        return master.get(ROOT + PARTIAL)
+                .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
+                .json();
+    }
+
+    public JsonNode one(String id) {
+        return master.get(ROOT + MasterClient.path(id) + PARTIAL)
+                .orFail("Cannot show agent '%s'.".formatted(id), "List the agents with 'moor agents'.")
+                .json();
+    }
+
+    /** The id of the agent that a person means: by its id, the end of its id (A1), or its host's name if there is one alone. */
+    public String find(String said) {
+        List<JsonNode> found = Json.elements(all().path("agents")).stream()
+                .filter(agent -> isMeant(agent, said))
+                .toList();
+        if (found.size() == 1) {
+            return found.getFirst().path("id").asText();
+        }
+        throw FailedException.refused(
+                found.isEmpty()
+                        ? "Agent '%s' not found.".formatted(said)
+                        : "'%s' matches more than one agent.".formatted(said),
+                found.isEmpty()
+                        ? "No agent has this ID or hostname."
+                        : "Matches: %s."
+                                .formatted(found.stream()
+                                        .map(agent -> agent.path("id").asText())
+                                        .collect(Collectors.joining(", "))),
+                "List the agents with 'moor agents'.");
+    }
+
+    /** Returns the IDs of the agents that {@link #find} would consider; none if the master rejects the request. */
+    public List<String> matching(String name) {
+        return Json.elements(master.get(ROOT + PARTIAL).json().path("agents")).stream()
+                .filter(agent -> isMeant(agent, name))
+                .map(agent -> agent.path("id").asText())
+                .toList();
+    }
+
+    /** Returns a function from an agent's ID to the shortest name that selects it: its hostname, or the end of its ID. */
+    public UnaryOperator<String> names() {
+        var agents = Json.elements(master.get(ROOT + PARTIAL).json().path("agents"));
+        return id -> agents.stream()
+                .filter(agent -> agent.path("id").asText().equals(id))
+                .flatMap(agent -> Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1)))
+                .filter(name -> !name.isEmpty()
+                        && agents.stream().filter(agent -> isMeant(agent, name)).count() == 1)
+                .findFirst()
+                .orElse(id);
+    }
+
+    private static boolean isMeant(JsonNode agent, String said) {
+        var id = agent.path("id").asText();
+        return id.equals(said)
+                || id.endsWith("-" + said)
+                || agent.path("hostname").asText().equals(said);
+    }
+
+    /** Decides; a refusal says why. */
+    public Answer decide(String id, String verb, Optional<JsonNode> body) {
+        return master.post(ROOT + MasterClient.path(id, verb), body)
+                .orFail(
+                        "The '%s' request for agent '%s' failed.".formatted(verb, names().apply(id)),
+                        "Check the agent's status with 'moor agents'.");
+    }
+}

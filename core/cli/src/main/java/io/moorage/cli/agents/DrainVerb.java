@@ -1,0 +1,142 @@
+package io.moorage.cli.agents;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.text.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "drain",
+        description = "Stop offering an agent's resources, move its service instances, then kill its other tasks.",
+        footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
+public final class DrainVerb extends AskingVerb {
+    private static final int TASKS_LISTED_MAX = 10;
+    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+
+    @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
+    private String agent = "";
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            description = "maximum kill grace period, such as 30s, 5m or 1h (default: each task's own)")
+    private Optional<String> grace = Optional.empty();
+
+    @Option(
+            names = "--deadline",
+            paramLabel = "TIME",
+            description = "time for replacements to start before all tasks are killed; 0s kills at once (default: 5m)")
+    private Optional<String> deadline = Optional.empty();
+
+    @Option(names = "--mark-gone", description = "permanently mark the agent as gone once it is drained")
+    private boolean markGone;
+
+    @Option(names = "--detach", description = "do not wait for the drain to finish")
+    private boolean detach;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "maximum time to wait; draining continues afterwards (default: ${DEFAULT-VALUE})")
+    private int timeoutSeconds = 600;
+
+    public DrainVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        var body = Json.object().put("markGone", markGone);
+        deadline.map(text -> parsed("--deadline", text))
+                .ifPresent(time -> body.put("deadlineSeconds", time.toMillis() / 1000.0));
+        grace.map(text -> parsed("--grace", text))
+                .ifPresent(time -> body.put("maxGracePeriodSeconds", time.toMillis() / 1000.0));
+        var agents = new Agents(master());
+        String id = agents.find(agent);
+        var name = agents.names().apply(id);
+        var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
+        agents.decide(id, "drain", Optional.of(body));
+        warnOfVolumes(stranded, name);
+        JsonNode after = detach ? agents.one(id) : drained(agents, id, name);
+        answer(after);
+        say(
+                over(after)
+                        ? "Agent '%s' is %s.".formatted(name, markGone ? "drained and gone" : "drained")
+                        : "Agent '%s' is draining.".formatted(name));
+        return ExitCode.OK;
+    }
+
+    private void warnOfVolumes(List<JsonNode> tasks, String name) {
+        if (tasks.isEmpty()) {
+            return;
+        }
+        var listed = tasks.stream()
+                .limit(TASKS_LISTED_MAX)
+                .map(task -> Task.name(task.asText()))
+                .collect(Collectors.joining(", "));
+        warn("%s with a persistent volume cannot move to another agent: %s%s. %s"
+                .formatted(
+                        Words.count(tasks.size(), "task"),
+                        listed,
+                        tasks.size() > TASKS_LISTED_MAX ? ", and more" : "",
+                        markGone
+                                ? "The volumes and their data are lost when the agent is marked gone."
+                                : "Such tasks stay stopped until you run 'moor reactivate %s'.".formatted(name)));
+    }
+
+    private static Duration parsed(String option, String text) {
+        return Words.parsedDuration(text)
+                .orElseThrow(() -> FailedException.usage(
+                        "Invalid value for %s: '%s'.".formatted(option, text),
+                        "Expected a number followed by s, m or h.",
+                        "moor drain AGENT %s 5m".formatted(option)));
+    }
+
+    private JsonNode drained(Agents agents, String id, String name) throws InterruptedException {
+        Instant until = now().plusSeconds(timeoutSeconds);
+        int before = -1;
+        for (JsonNode now = agents.one(id); ; now = agents.one(id)) {
+            if (over(now)) {
+                return now;
+            }
+            int tasks = now.path("tasks").asInt();
+            if (tasks != before) {
+                say("Draining agent '%s': %s left.".formatted(name, Words.count(tasks, "task")));
+                before = tasks;
+            }
+            if (now().isAfter(until)) {
+                throw FailedException.refused(
+                        "Timed out waiting for agent '%s' to drain.".formatted(name),
+                        "After %d s, %s still on the agent%s."
+                                .formatted(
+                                        timeoutSeconds, tasks == 1 ? "1 task is" : tasks + " tasks are", waitsFor(now)),
+                        "Draining continues. Check progress with 'moor agents', or use a shorter --deadline or --grace.");
+            }
+            Thread.sleep(LOOK_EVERY);
+        }
+    }
+
+    private static String waitsFor(JsonNode agent) {
+        var whom = agent.path("drain").path("waitsFor").asText();
+        return !agent.path("connected").asBoolean()
+                ? ", which is disconnected"
+                : whom.isEmpty() ? "" : ". Waiting for " + whom;
+    }
+
+    private static boolean over(JsonNode agent) {
+        return agent.path("standing").asText().equals("GONE")
+                || agent.path("drain").path("state").asText().equals("DRAINED");
+    }
+}

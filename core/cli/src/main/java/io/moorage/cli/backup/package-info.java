@@ -1,0 +1,5 @@
+/** Commands for backups. */
+@NullMarked
+package io.moorage.cli.backup;
+
+import org.jspecify.annotations.NullMarked;

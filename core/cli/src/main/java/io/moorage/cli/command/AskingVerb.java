@@ -1,0 +1,39 @@
+package io.moorage.cli.command;
+
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
+import io.moorage.cli.client.Surroundings;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** A verb that asks a master. */
+public abstract class AskingVerb extends Verb {
+    @Option(
+            names = {"-m", "--master"},
+            paramLabel = "HOST:PORT",
+            description = "master address (default: MOOR_MASTER, or the most recent 'moor up')")
+    private Optional<String> master = Optional.empty();
+
+    private Optional<MasterClient> found = Optional.empty();
+
+    protected AskingVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    public MasterClient master() {
+        var client = found.orElseGet(() -> MasterSearch.find(master, surroundings()));
+        // Only a TLS cluster's client can move to another master, and finding it costs a handshake.
+        found = Optional.of(client).filter(any -> client.cluster().isPresent());
+        return client;
+    }
+
+    public List<MasterClient> allMasters() {
+        return MasterSearch.all(master, surroundings());
+    }
+
+    /** What to paste after another verb so that it asks the same master. */
+    public String sameMaster() {
+        return master.map(m -> " --master " + m).orElse("");
+    }
+}

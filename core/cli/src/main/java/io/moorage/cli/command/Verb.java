@@ -1,0 +1,107 @@
+package io.moorage.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.text.ControlCharacters;
+import io.moorage.cli.text.Words;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Option;
+
+/** What every verb has: a way to answer a person and a way to answer a program. */
+public abstract class Verb implements Callable<Integer> {
+    public enum Output {
+        text,
+        json
+    }
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "output format: text (default) or json")
+    private Output output = Output.text;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "show this help")
+    private boolean help;
+
+    private final Surroundings surroundings;
+
+    protected Verb(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    protected abstract ExitCode run() throws InterruptedException;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        try {
+            return processExitCode(run());
+        } catch (FailedException failed) {
+            return Failures.print(failed, json(), surroundings).code();
+        }
+    }
+
+    /** Lets a command exit with the code of a remote process. */
+    protected int processExitCode(ExitCode result) {
+        return result.code();
+    }
+
+    public Surroundings surroundings() {
+        return surroundings;
+    }
+
+    public Instant now() {
+        return surroundings.clock().instant();
+    }
+
+    public boolean json() {
+        return output == Output.json;
+    }
+
+    /** A line for a person; a program does not see it. */
+    public void say(String line) {
+        if (!json()) {
+            surroundings.out().println(printable(line));
+        }
+    }
+
+    public void say(Object text) {
+        if (!json()) {
+            surroundings.out().print(printable(text.toString()));
+            surroundings.out().flush();
+        }
+    }
+
+    /** Prepares text output for the terminal. */
+    protected String printable(String text) {
+        return ControlCharacters.escape(text);
+    }
+
+    public void warn(String message) {
+        Failures.warn(message, surroundings);
+    }
+
+    /** The one answer for a program; a person does not see it. */
+    public void answer(JsonNode node) {
+        if (json()) {
+            surroundings.out().println(ControlCharacters.escape(Json.pretty(node)));
+        }
+    }
+
+    /** One of many answers for a program, on a line of its own. */
+    public void answerLine(JsonNode node) {
+        if (json()) {
+            surroundings.out().println(ControlCharacters.escape(Json.compact(node)));
+        }
+    }
+
+    public String ago(JsonNode timestamp) {
+        return Words.relative(timestamp.asText(""), now());
+    }
+}

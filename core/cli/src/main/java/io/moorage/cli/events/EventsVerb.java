@@ -1,0 +1,116 @@
+package io.moorage.cli.events;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.EventStream;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "events",
+        description = "Show cluster events, one per line.",
+        footer = {"", "Times are in UTC. A time followed by ~ is estimated from neighboring events."})
+public final class EventsVerb extends AskingVerb {
+    /** The master replays past events without pausing, so a pause marks the end of the replay. */
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private static final String PATH = "/moorage/v1/events";
+    private static final String STATE = "/moorage/v1/state?partial=true";
+    private static final String RESET = "reset";
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "stream new events")
+    private boolean follow;
+
+    @Option(names = "--all", description = "include bookkeeping, such as offers and filters; JSON always does")
+    private boolean all;
+
+    public EventsVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        if (follow) {
+            printNew(master());
+        } else {
+            printPast(master());
+        }
+        return ExitCode.OK;
+    }
+
+    private void printNew(MasterClient master) throws InterruptedException {
+        try (var events = master.events(PATH)) {
+            var describer = new EventDescriber(
+                    json() ? Json.object() : master.get(STATE).json());
+            boolean first = true;
+            while (!events.over()) {
+                Optional<EventStream.Event> next = events.next(LONG);
+                if (next.isEmpty()) {
+                    continue;
+                }
+                var event = next.get();
+                if (json()) {
+                    printJson(event);
+                } else if (!first || !event.type().equals(RESET)) { // Every new stream starts with a reset.
+                    describer.describe(event).stream()
+                            .filter(change -> all || !change.bookkeeping())
+                            .forEach(change -> say(new EventLine(now(), false, change.notice()).text()));
+                }
+                first = false;
+            }
+        }
+    }
+
+    private void printPast(MasterClient master) throws InterruptedException {
+        JsonNode state = master.get(STATE).json();
+        var events = replay(master, state);
+        if (json()) {
+            events.forEach(this::printJson);
+            return;
+        }
+        var history = new ChangeHistory(master);
+        if (!events.isEmpty() && events.getFirst().type().equals(RESET)) {
+            warn("The master no longer has all events of this term. Showing its list of recent changes instead.");
+            history.lines().forEach(line -> say(line.text()));
+            return;
+        }
+        var describer = new EventDescriber(state);
+        var changes = new ArrayList<DescribedChange>();
+        events.forEach(event -> changes.addAll(describer.describe(event)));
+        Timeline.of(changes, history, now(), all).forEach(line -> say(line.text()));
+    }
+
+    /** Returns the events from the election of the leader up to the state, or a reset if the master has dropped any. */
+    private static List<EventStream.Event> replay(MasterClient master, JsonNode state) throws InterruptedException {
+        var events = new ArrayList<EventStream.Event>();
+        long last = state.path("sequence").asLong(Long.MAX_VALUE);
+        try (var stream = master.events(PATH, state.path("term").asLong() + "-0")) {
+            for (var next = stream.next(PAUSE); next.isPresent(); next = stream.next(PAUSE)) {
+                events.add(next.get());
+                // A busy cluster never pauses.
+                if (next.get().json().path("sequence").asLong(-1) >= last) {
+                    break;
+                }
+            }
+        }
+        return events;
+    }
+
+    private void printJson(EventStream.Event event) {
+        ObjectNode json = Json.object().put("id", event.id()).put("type", event.type());
+        json.set("data", event.json().isMissingNode() ? json.textNode(event.data()) : event.json());
+        answerLine(json);
+    }
+}

@@ -1,0 +1,109 @@
+package io.moorage.cli.explain.causes;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.command.Verb;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prints the parts of {@code moor explain} that all kinds share. Unless details are requested, the text fits on one screen.
+ * The JSON output always has every part.
+ */
+public final class PlacementPrinter {
+    /** Leaves room for the heading, the last line and the prompt on a screen of 24 rows. */
+    private static final int ROWS_MAX = 20;
+
+    private static final int COLUMNS = 80;
+    private static final int SENTENCES_MAX = 4;
+
+    private final Verb verb;
+    private final Offering offering;
+    private final Optional<String> agent;
+    private final boolean details;
+    private Causes causes = Causes.NONE;
+    private int rows;
+    private boolean omitted;
+
+    /** Creates a printer. {@code agent} is the only agent to report on. */
+    public PlacementPrinter(Verb verb, Offering offering, Optional<String> agent, boolean details) {
+        this.verb = verb;
+        this.offering = offering;
+        this.agent = agent;
+        this.details = details;
+    }
+
+    /** Prints the master's explanation of a workload. Call it first. */
+    public Causes causes(String kind, String id, ObjectNode json) {
+        causes = Causes.of(offering.master(), kind, id);
+        causes.addTo(json);
+        print(causes.lines());
+        return causes;
+    }
+
+    /** Returns the reports of a plugin under the workload's full ID, which the user may have abbreviated. */
+    public List<WaitingWork> work(String plugin, String id) {
+        return offering.work(id, Optional.of(plugin));
+    }
+
+    public void placement(WaitingWork work, ObjectNode json) {
+        sentences(work.sentences());
+        secrets(new SecretWaits(offering.master()).of(work), json);
+        if (work.waiting() > 0) {
+            offers(work, json);
+        }
+    }
+
+    /** Prints the scheduler's own explanation. */
+    public void sentences(List<String> sentences) {
+        var added = sentences.stream().filter(one -> !causes.covers(one)).toList();
+        print(added, added.stream().limit(causes.external() ? 0 : SENTENCES_MAX).toList());
+    }
+
+    /** Prints the scheduler's and the master's reasons for not placing a task. */
+    public void offers(WaitingWork work, ObjectNode json) {
+        print(
+                work.deciders(),
+                work.deciders().stream()
+                        .filter(line ->
+                                !causes.external() && !(causes.blocked() && line.startsWith(WaitingWork.CLOSEST)))
+                        .toList());
+        if (!work.restriction().isEmpty()) {
+            print(List.of(work.restriction()));
+            return;
+        }
+        offering.work(work, agent).ifPresent(explained -> offers(explained, json));
+    }
+
+    public void offers(OfferExplanation explained, ObjectNode json) {
+        json.set("offers", explained.json());
+        print(explained.lines(), causes.external() ? List.of() : explained.summary());
+    }
+
+    public void secrets(List<String> messages, ObjectNode json) {
+        print(messages);
+        messages.forEach(message -> json.withArrayProperty("waitingForSecrets").add(message));
+    }
+
+    public void print(List<String> lines) {
+        print(lines, lines);
+    }
+
+    private void print(List<String> full, List<String> brief) {
+        omitted |= !details && !full.equals(brief);
+        for (var line : details ? full : brief) {
+            boolean first = rows == 0;
+            rows += Math.ceilDiv(line.length() + 2, COLUMNS);
+            if (details || first || rows <= ROWS_MAX) {
+                verb.say("  " + line);
+            } else {
+                omitted = true;
+            }
+        }
+    }
+
+    public void finish() {
+        if (omitted) {
+            verb.say("Add --details for the offers, agents and quotas in full.");
+        }
+    }
+}

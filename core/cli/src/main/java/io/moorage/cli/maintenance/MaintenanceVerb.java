@@ -1,0 +1,221 @@
+package io.moorage.cli.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.UserFile;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "maintenance",
+        description = "Schedule maintenance, take machines down and bring them back up.",
+        footer = {
+            "",
+            "status                  list scheduled and down machines, with framework responses",
+            "show                    print the schedule in the format of 'schedule --file'",
+            "schedule MACHINE...     add a window (--start TIME --duration TIME), or replace all with --file FILE",
+            "cancel MACHINE...       remove machines from the schedule",
+            "down MACHINE...         kill the machines' tasks and block their agents from registering",
+            "up MACHINE...           finish maintenance and let the agents register again"
+        })
+public final class MaintenanceVerb extends AskingVerb {
+    enum Action {
+        status,
+        show,
+        schedule,
+        cancel,
+        down,
+        up
+    }
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.status;
+
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "MACHINE", description = "hostname or IP address")
+    private List<String> machines = new ArrayList<>();
+
+    @Option(
+            names = "--start",
+            paramLabel = "TIME",
+            description = "for schedule: start time, such as 2026-01-31T22:00:00Z or +2h")
+    private Optional<String> start = Optional.empty();
+
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            description = "for schedule: length of the window, such as 30m or 2h (default: open-ended)")
+    private Optional<String> duration = Optional.empty();
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "for schedule: JSON file that replaces the entire schedule")
+    private Optional<Path> file = Optional.empty();
+
+    public MaintenanceVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        var plan = new MaintenancePlan(master());
+        return switch (action) {
+            case status -> status(plan.status());
+            case show -> show(plan.schedule());
+            case schedule -> schedule(plan);
+            case cancel -> cancel(plan);
+            case down ->
+                order(plan, "down", "Machine '%s' is down. When maintenance is complete: moor maintenance up %1$s");
+            case up -> order(plan, "up", "Machine '%s' is up and was removed from the schedule.");
+        };
+    }
+
+    private ExitCode status(JsonNode status) {
+        answer(status);
+        var known = Json.elements(status.path("machines"));
+        if (known.isEmpty()) {
+            say("No maintenance is scheduled. Add a window with 'moor maintenance schedule MACHINE --start "
+                    + "+2h --duration 1h'.");
+            return ExitCode.OK;
+        }
+        var table = new Table("MACHINE", "MODE", "START", "DURATION", "AGENTS", "TASKS");
+        for (JsonNode machine : known) {
+            var agents = Json.elements(machine.path("agents"));
+            table.row(
+                    MaintenancePlan.name(machine),
+                    machine.path("mode").asText().toLowerCase(Locale.ROOT),
+                    ago(machine.path("start")),
+                    length(machine),
+                    String.valueOf(agents.size()),
+                    String.valueOf(agents.stream()
+                            .mapToInt(agent -> agent.path("tasks").asInt())
+                            .sum()));
+        }
+        say((Object) table);
+        sayWhoLeaves(known);
+        return ExitCode.OK;
+    }
+
+    /** What frameworks said when they were asked to leave. */
+    private void sayWhoLeaves(List<JsonNode> machines) {
+        var table = new Table("AGENT", "FRAMEWORK", "RESPONSE", "SINCE", "TASKS");
+        for (JsonNode machine : machines) {
+            for (JsonNode agent : Json.elements(machine.path("agents"))) {
+                for (JsonNode asked : Json.elements(agent.path("inverseOffers"))) {
+                    table.row(
+                            agent.path("id").asText(),
+                            asked.path("framework").asText(),
+                            word(asked.path("status").asText()),
+                            ago(asked.path("at")),
+                            asked.path("tasks").asText());
+                }
+            }
+        }
+        if (!table.isEmpty()) {
+            say("");
+            say((Object) table);
+        }
+    }
+
+    private static String word(String status) {
+        return switch (status) {
+            case "ACCEPT" -> "accepted";
+            case "DECLINE" -> "declined";
+            default -> "none yet";
+        };
+    }
+
+    private static String length(JsonNode machine) {
+        var seconds = machine.path("durationSeconds");
+        return seconds.isNumber() ? Words.duration(Duration.ofMillis(Math.round(seconds.asDouble() * 1000))) : "open";
+    }
+
+    private ExitCode show(JsonNode schedule) {
+        answer(schedule);
+        say(Json.pretty(schedule));
+        return ExitCode.OK;
+    }
+
+    private ExitCode schedule(MaintenancePlan plan) {
+        if (file.isPresent() != machines.isEmpty() || file.isPresent() == start.isPresent()) {
+            throw wrong(
+                    "Specify either machines and --start, or --file.",
+                    "moor maintenance schedule MACHINE --start +2h --duration 1h");
+        }
+        answer(file.map(path -> plan.set(UserFile.readJson(path.toString())))
+                .orElseGet(() -> plan.add(window()))
+                .json());
+        say(
+                file.isPresent()
+                        ? "Replaced the schedule with '%s'.".formatted(file.get())
+                        : "Scheduled maintenance for %s. To undo: moor maintenance cancel %s"
+                                .formatted(Words.count(machines.size(), "machine"), String.join(" ", machines)));
+        return ExitCode.OK;
+    }
+
+    private ObjectNode window() {
+        var window = Json.object().put("start", begin(start.orElseThrow()).toString());
+        duration.ifPresent(
+                text -> window.put("durationSeconds", time("--duration", text).toMillis() / 1000.0));
+        var named = window.putArray("machines");
+        machines.forEach(machine -> named.add(MaintenancePlan.machine(machine)));
+        return window;
+    }
+
+    private Instant begin(String text) {
+        return text.startsWith("+")
+                ? now().plus(time("--start", text.substring(1)))
+                : Words.instant(text).orElseThrow(() -> senseless("--start", text));
+    }
+
+    private static Duration time(String option, String text) {
+        return Words.parsedDuration(text).orElseThrow(() -> senseless(option, text));
+    }
+
+    private static FailedException senseless(String option, String text) {
+        return FailedException.usage(
+                "Invalid value for %s: '%s'.".formatted(option, text),
+                "A duration is a number followed by s, m, h or d. A start time is +DURATION or a timestamp "
+                        + "such as 2026-01-31T22:00:00Z.",
+                "moor maintenance schedule MACHINE --start +2h --duration 1h");
+    }
+
+    private ExitCode cancel(MaintenancePlan plan) {
+        requireMachines();
+        answer(plan.remove(machines).json());
+        say("Cancelled maintenance for %s.".formatted(String.join(", ", machines)));
+        return ExitCode.OK;
+    }
+
+    private ExitCode order(MaintenancePlan plan, String verb, String done) {
+        requireMachines();
+        answer(plan.order(verb, machines).json());
+        machines.forEach(machine -> say(done.formatted(machine)));
+        return ExitCode.OK;
+    }
+
+    private void requireMachines() {
+        if (machines.isEmpty()) {
+            throw wrong("At least one machine is required.", "moor maintenance %s MACHINE".formatted(action));
+        }
+    }
+
+    private FailedException wrong(String why, String remedy) {
+        return FailedException.usage("Invalid arguments for 'moor maintenance %s'.".formatted(action), why, remedy);
+    }
+}

@@ -1,0 +1,5 @@
+/** The command for maintenance windows. */
+@NullMarked
+package io.moorage.cli.maintenance;
+
+import org.jspecify.annotations.NullMarked;

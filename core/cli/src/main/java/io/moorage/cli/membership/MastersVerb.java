@@ -1,0 +1,134 @@
+package io.moorage.cli.membership;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "masters",
+        description = "List, add or remove masters.",
+        footer = {
+            "",
+            "list                  show the leader, its term, and how many log entries each master lags",
+            "add HOST:PORT...      add masters that were started with 'moor master --join'",
+            "remove HOST:PORT...   remove masters, running or not"
+        })
+public final class MastersVerb extends AskingVerb {
+    private static final String PATH = "/moorage/v1/masters";
+    private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+
+    enum Action {
+        list,
+        add,
+        remove
+    }
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.list;
+
+    @Parameters(index = "1..*", split = ",", paramLabel = "HOST:PORT", description = "HTTP addresses of the masters")
+    private List<String> addresses = new ArrayList<>();
+
+    public MastersVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        if (addresses.isEmpty() != (action == Action.list)) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor masters %s'.".formatted(action),
+                    "'add' and 'remove' need addresses; 'list' takes none.",
+                    "Example: moor masters add 10.0.0.2:5050 10.0.0.3:5050");
+        }
+        var client = master();
+        // A removed master exits, so the one that receives the requests goes last.
+        var targets = addresses.stream()
+                .map(text -> MasterAddress.parse(text, "the arguments").authority())
+                .distinct()
+                .sorted(Comparator.comparing(client.address().authority()::equals))
+                .toList();
+        var masters = client.get(PATH)
+                .orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.")
+                .json();
+        var members = masters.findValuesAsText("address");
+        if (action == Action.remove && !members.containsAll(targets)) {
+            throw FailedException.refused(
+                    "Cannot remove %s.".formatted(String.join(", ", targets)),
+                    "The masters are %s.".formatted(String.join(", ", members)),
+                    "Use addresses from that list.");
+        }
+        for (var target : targets) {
+            masters = change(client, target);
+            MasterSearch.rememberMembers(client, surroundings());
+        }
+        print(masters);
+        return ExitCode.OK;
+    }
+
+    /** Changes are idempotent, and the master responds with 503 until one is complete. */
+    private JsonNode change(MasterClient client, String address) throws InterruptedException {
+        var path = PATH + MasterClient.path(address);
+        long start = System.nanoTime();
+        while (true) {
+            var response = action == Action.add ? client.put(path, Json.object()) : client.delete(path);
+            if (!response.unavailable() || System.nanoTime() - start > CHANGE_TIMEOUT.toNanos()) {
+                response.orFail(
+                        "Cannot %s master %s.".formatted(action, address),
+                        response.notFound() ? "Upgrade all masters first." : "Fix the error above and retry.");
+                say("%s master %s.".formatted(action == Action.add ? "Added" : "Removed", address));
+                return response.json();
+            }
+            Thread.sleep(RETRY_INTERVAL);
+        }
+    }
+
+    private void print(JsonNode response) {
+        answer(response);
+        var masters = Json.elements(response.path("masters"));
+        var table = new Table("MASTER", "STATE", "TERM", "LAG");
+        for (var master : masters) {
+            var term = master.path("state").asText().equals("SILENT")
+                    ? "-"
+                    : response.path("term").asText("-");
+            table.row(
+                    master.path("address").asText(),
+                    state(master),
+                    term,
+                    master.path("lag").asText("-"));
+        }
+        say((Object) table);
+        if (action != Action.list && masters.size() % 2 == 0) {
+            warn("%d masters tolerate no more failures than %d. Add or remove one more."
+                    .formatted(masters.size(), masters.size() - 1));
+        }
+    }
+
+    private static String state(JsonNode master) {
+        return switch (master.path("state").asText()) {
+            case "LEADS" -> "leader";
+            case "STANDS_BY" -> "standby";
+            default ->
+                master.has("silentMillis")
+                        ? "no response for "
+                                + Words.duration(Duration.ofMillis(
+                                        master.path("silentMillis").asLong()))
+                        : "no response";
+        };
+    }
+}

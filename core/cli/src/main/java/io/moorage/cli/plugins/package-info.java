@@ -1,0 +1,5 @@
+/** The command for plugins. */
+@NullMarked
+package io.moorage.cli.plugins;
+
+import org.jspecify.annotations.NullMarked;

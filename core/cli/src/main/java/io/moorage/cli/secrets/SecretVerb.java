@@ -1,0 +1,145 @@
+package io.moorage.cli.secrets;
+
+import io.moorage.api.SecretRules;
+import io.moorage.api.secret.SecretStore;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "secret",
+        description = "Set, list and remove the secrets that tasks receive at launch.",
+        footer = {
+            "",
+            "set NAME [--role ROLE]    store the value from standard input",
+            "list [--role ROLE]        list names; values cannot be read back",
+            "rm NAME [--role ROLE]     remove a secret; running tasks keep its value"
+        })
+public final class SecretVerb extends AskingVerb {
+    private static final String ROOT = "/moorage/v1/secrets";
+    private static final String EXAMPLE = "Example: moor secret set db-password < password.txt";
+
+    enum Action {
+        set,
+        list,
+        rm
+    }
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.list;
+
+    @Parameters(index = "1..*", paramLabel = "NAME", hideParamSyntax = true, description = "name of the secret")
+    private List<String> names = List.of();
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            description = "the role whose tasks may use the secret (default: the token's only role, or *)")
+    private Optional<String> role = Optional.empty();
+
+    @Option(names = "--raw", description = "keep the newline at the end of a one-line value")
+    private boolean raw;
+
+    public SecretVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        // Checked here because the parser's error would print a value that was given as an argument.
+        if (names.size() != (action == Action.list ? 0 : 1)) {
+            throw usage("'set' and 'rm' take one name, and 'list' takes none. The value is read from standard input.");
+        }
+        var query = role.map(name -> "?role=" + MasterClient.query(name)).orElse("");
+        if (action == Action.list) {
+            return list(query);
+        }
+        var name = names.getFirst();
+        SecretRules.nameProblem(name).ifPresent(problem -> {
+            throw usage(problem);
+        });
+        var path = ROOT + (name.startsWith("/") ? "" : "/") + name + query;
+        if (action == Action.set) {
+            master().put(path, Json.object().put("base64", Base64.getEncoder().encodeToString(value())))
+                    .orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.");
+            say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
+        } else {
+            master().delete(path)
+                    .orFail(
+                            "Cannot remove secret '%s'.".formatted(name),
+                            "Check its name and role with 'moor secret list'.");
+            say("Removed secret '%s'.".formatted(name));
+        }
+        answer(Json.object().put("name", name));
+        return ExitCode.OK;
+    }
+
+    private ExitCode list(String query) {
+        var json = master().get(ROOT + query)
+                .orFail("Cannot list the secrets.", "Run 'moor doctor' to diagnose the problem.")
+                .json();
+        answer(json);
+        var table = new Table("NAME", "ROLE", "UPDATED", "STATE");
+        for (var secret : json.path("secrets")) {
+            table.row(
+                    secret.path("name").asText(),
+                    secret.path("role").asText(),
+                    ago(secret.path("updatedAt")),
+                    secret.path("keyAvailable").asBoolean() ? "ok" : "key missing");
+        }
+        if (json.path("secrets").isEmpty()) {
+            say("No secrets. Create one with 'moor secret set NAME'.");
+        } else {
+            say(table);
+        }
+        json.path("waiting").findValuesAsText("message").stream().distinct().forEach(this::say);
+        return ExitCode.OK;
+    }
+
+    private byte[] value() {
+        try {
+            var console = typed() ? System.console() : null;
+            if (console != null) {
+                var line = console.readPassword("Value: ");
+                return line == null ? new byte[0] : new String(line).getBytes(StandardCharsets.UTF_8);
+            }
+            // Enough for the master to reject a value that is too large even without its CRLF.
+            var bytes = System.in.readNBytes(SecretStore.VALUE_BYTES_MAX + 3);
+            return raw ? bytes : withoutNewline(bytes);
+        } catch (IOException e) {
+            throw usage("Cannot read standard input: %s.".formatted(e.getMessage()));
+        }
+    }
+
+    /** Some JDKs have a console even if standard input is redirected. */
+    private static boolean typed() throws IOException {
+        var input = Path.of("/proc/self/fd/0");
+        return Files.isSymbolicLink(input)
+                && Files.readSymbolicLink(input).toString().matches("/dev/(pts/|tty).*");
+    }
+
+    /** Removes the newline that {@code echo} adds. Binary and multi-line values stay unchanged. */
+    static byte[] withoutNewline(byte[] bytes) {
+        var line = Pattern.compile("([^\\p{Cntrl}\\x{FFFD}]*)\r?\n").matcher(new String(bytes, StandardCharsets.UTF_8));
+        return line.matches() ? line.group(1).getBytes(StandardCharsets.UTF_8) : bytes;
+    }
+
+    private FailedException usage(String problem) {
+        return FailedException.usage("Invalid arguments for 'moor secret %s'.".formatted(action), problem, EXAMPLE);
+    }
+}

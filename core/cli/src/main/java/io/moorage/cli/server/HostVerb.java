@@ -1,0 +1,84 @@
+package io.moorage.cli.server;
+
+import io.moorage.api.PluginId;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.Verb;
+import io.moorage.endpoints.logging.JsonLogs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A verb that is a master, an agent or both, until it is told to stop. */
+abstract class HostVerb extends Verb {
+    /** A day; whoever wants more has mistaken the unit. */
+    private static final int SECONDS_MAX = 86_400;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "data directory (default: ~/.moor/data)")
+    private Optional<Path> data = Optional.empty();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "read flags from a properties file, with lines such as http=127.0.0.1:5050")
+    private Optional<Path> config = Optional.empty();
+
+    @Option(names = "--insecure-listen", description = "allow non-loopback addresses without authentication")
+    private boolean insecureListen;
+
+    @Option(names = "--log-format", paramLabel = "FORMAT", description = "log format: text (default) or json")
+    private Output logFormat = Output.text;
+
+    @Mixin
+    private PluginSettingsOption plugins = new PluginSettingsOption();
+
+    HostVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    Output logFormat() {
+        return logFormat;
+    }
+
+    void applyLogFormat() {
+        if (logFormat == Output.json) {
+            JsonLogs.enable();
+        }
+    }
+
+    Path data() {
+        return data.orElseGet(() -> surroundings().moorHome().resolve("data"))
+                .toAbsolutePath()
+                .normalize();
+    }
+
+    Map<PluginId, Map<String, String>> pluginSettings() {
+        return plugins.byPlugin();
+    }
+
+    boolean insecureListen() {
+        return insecureListen;
+    }
+
+    static Duration seconds(String flag, int said) {
+        return seconds(flag, said, SECONDS_MAX);
+    }
+
+    static Duration seconds(String flag, int said, int max) {
+        if (said < 1 || said > max) {
+            throw FailedException.usage(
+                    "Invalid value for %s: %d.".formatted(flag, said),
+                    "Expected 1 to %d seconds.".formatted(max),
+                    "Use a value in that range, or omit the flag.");
+        }
+        return Duration.ofSeconds(said);
+    }
+
+    static MasterAddress address(String text) {
+        return MasterAddress.parse(text, "--http");
+    }
+}

@@ -1,0 +1,68 @@
+package io.moorage.cli.tasks.client;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a task wrote, read through the master.
+ *
+ * @param agentId where it ran, for one that has ended; absent while it runs
+ */
+public record Sandbox(MasterClient master, String frameworkId, String taskId, Optional<String> agentId) {
+    /** Of an answer that is shown as its last lines, so much is looked at. */
+    private static final long TAIL_BYTES_MAX = 16 * 1024;
+
+    private static final String REMEDY =
+            "Sandboxes are deleted some time after their tasks finish. List running tasks with 'moor ps --tasks'.";
+
+    /** Streams a file from an offset to its current end or, when following, until the task terminates. */
+    public InputStream open(String file, long offset, boolean follow) {
+        return follow
+                ? master.bytes(path(file, offset) + "&follow=true", failure(file), REMEDY)
+                : file(file).from(offset);
+    }
+
+    public RemoteFile file(String file) {
+        return (offset, length) ->
+                master.filePart(path(file, offset) + "&length=" + length, offset, failure(file), REMEDY);
+    }
+
+    public void copy(String file, OutputStream out) throws IOException {
+        file(file).from(0).transferTo(out);
+    }
+
+    private String failure(String file) {
+        return "Cannot read %s of task '%s'.".formatted(file, taskId);
+    }
+
+    /** The last lines; empty if they cannot be had. */
+    public List<String> tail(String file, int lines) {
+        try {
+            long size = master.header(path(file, 0) + "&length=1", "x-moor-size")
+                    .map(Long::parseLong)
+                    .orElse(0L);
+            try (var in = open(file, Math.max(0, size - TAIL_BYTES_MAX), false)) {
+                List<String> all = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList();
+                return all.subList(Math.max(0, all.size() - lines), all.size());
+            }
+        } catch (FailedException | IOException | NumberFormatException gone) {
+            return List.of();
+        }
+    }
+
+    private String path(String file, long offset) {
+        return MasterClient.path("/moorage/v1/tasks", frameworkId)
+                + "/" + MasterClient.query(taskId)
+                + "/file?path=" + MasterClient.query(file)
+                + "&offset=" + offset
+                + agentId.map(agent -> "&agent=" + MasterClient.query(agent)).orElse("");
+    }
+}

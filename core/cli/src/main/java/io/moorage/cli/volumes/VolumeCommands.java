@@ -1,0 +1,206 @@
+package io.moorage.cli.volumes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The commands that list volumes, and restore or destroy those that have no workload. */
+public record VolumeCommands(Verb verb, MasterClient master) {
+    private static final String LIST = "/moorage/v1/lists/volumes?limit=500";
+    private static final String SEE_LIST = "Run 'moor volume list' to see the volumes.";
+
+    void list() {
+        var volumes = all();
+        var json = Json.object();
+        json.putArray("volumes").addAll(volumes);
+        verb.answer(json);
+        var table = new Table("VOLUME", "HOST", "ROLE", "OWNER", "SIZE", "STATE");
+        volumes.forEach(volume -> table.row(
+                text(volume, "id"),
+                text(volume, "hostname"),
+                text(volume, "role"),
+                text(volume, "owner").isEmpty() ? "-" : text(volume, "owner"),
+                Words.mebibytes(volume.path("sizeMib").asDouble()),
+                state(volume)));
+        verb.say(table.isEmpty() ? "No volumes." : table.toString());
+    }
+
+    private static String state(JsonNode volume) {
+        var workload = text(volume, "workload");
+        var state = switch (text(volume, "status")) {
+            case "in-use" -> "in use";
+            case "kept" -> "kept until " + until(volume);
+            case "unowned" -> "without owner" + (workload.isEmpty() ? "" : " (was %s)".formatted(workload));
+            default -> text(volume, "status");
+        };
+        return volume.path("adoptable").asBoolean() && !workload.isEmpty()
+                ? "%s; waits for %s".formatted(state, workload)
+                : state;
+    }
+
+    private static String until(JsonNode volume) {
+        return volume.has("keptUntil") ? text(volume, "keptUntil").replaceFirst("\\.[0-9]+Z", "Z") : "purged";
+    }
+
+    void restore(String source, Optional<String> target) {
+        var failure = "Cannot restore '%s'.".formatted(source);
+        var volumes = select(source, failure);
+        // Otherwise repeating the command would swap the restored data out again.
+        if (volumes.stream().noneMatch(volume -> text(volume, "id").equals(source))) {
+            volumes.removeIf(volume -> volume.path("replaced").asBoolean());
+        }
+        if (volumes.isEmpty()) {
+            throw FailedException.refused(
+                    failure, "Its only kept volumes were replaced by a restore. Specify a volume ID.", SEE_LIST);
+        }
+        var newest = volumes.stream()
+                .map(volume -> text(volume, "detachedAt"))
+                .max(Comparator.comparing(at -> Words.instant(at).orElse(Instant.MIN)));
+        volumes.removeIf(volume -> !newest.equals(Optional.of(text(volume, "detachedAt"))));
+        var workload = target.orElse(text(volumes.getFirst(), "workload"));
+        if (workload.isEmpty()) {
+            throw FailedException.usage(
+                    failure, "Its last workload is unknown.", "moor volume restore %s APP".formatted(source));
+        }
+        var body = body(volumes).put("workload", workload);
+        master.post("/moorage/v1/volumes/restore", Optional.of(body)).orFail(failure, SEE_LIST);
+        verb.answer(body);
+        var count = Words.count(volumes.size(), "volume");
+        boolean waits = all().stream()
+                .anyMatch(volume -> volume.get("id").equals(volumes.getFirst().get("id"))
+                        && volume.path("adoptable").asBoolean());
+        verb.say(
+                waits
+                        ? "Restored %s to %s, which does not exist yet. Create it with 'moor run', in role '%s' and with the same volume paths."
+                                .formatted(count, workload, text(volumes.getFirst(), "role"))
+                        : "Restored %s to %s. Instances restart on the restored data; the volumes that they had are kept."
+                                .formatted(count, workload));
+        // A workload can have kept volumes from several removals.
+        newest.filter(at -> !at.isEmpty())
+                .ifPresent(at -> verb.say("The data was set aside %s.".formatted(Words.relative(at, verb.now()))));
+    }
+
+    public void destroy(String source) {
+        var failure = "Cannot destroy '%s'.".formatted(source);
+        var volumes = select(source, failure);
+        var body = body(volumes);
+        master.post("/moorage/v1/volumes/destroy", Optional.of(body)).orFail(failure, SEE_LIST);
+        verb.answer(body);
+        volumes.forEach(volume -> verb.say("Destroyed volume '%s'.".formatted(text(volume, "id"))));
+    }
+
+    /** An older master would delete the volumes together with the app. */
+    public void requireRetention(String id) {
+        var answer = master.get(LIST + "&workload=" + MasterClient.query(id));
+        if (answer.notFound()) {
+            throw FailedException.refused(
+                    "Cannot remove '%s'.".formatted(id),
+                    "This master's version deletes the app's persistent volumes with it.",
+                    "Add --purge to delete the data, or keep it with 'moor scale %s 0'.".formatted(id));
+        }
+        answer.orFail("Cannot remove '%s'.".formatted(id), SEE_LIST);
+    }
+
+    /** Prints what became of the volumes of a workload that was just removed. */
+    public void reportKept(String id) {
+        newestKept(id).ifPresent(volume -> {
+            if (volume.has("keptUntil")) {
+                verb.say("Its data is kept until %s (%s)."
+                        .formatted(until(volume), Words.relative(text(volume, "keptUntil"), verb.now())));
+                verb.say("  To get it back:    moor volume restore %s, then moor run".formatted(id));
+            } else {
+                verb.say("Its data is kept, and returns when you run the workload again.");
+            }
+            verb.say("  To delete it now:  moor volume destroy " + id);
+        });
+    }
+
+    public boolean hasKept(String workload) {
+        return newestKept(workload).or(() -> newestKept("/" + workload)).isPresent();
+    }
+
+    private Optional<JsonNode> newestKept(String workload) {
+        return master.get(LIST + "&status=kept&sort=-keptUntil&workload=" + MasterClient.query(workload))
+                .json()
+                .path("items")
+                .valueStream()
+                .findFirst();
+    }
+
+    /** Returns a volume and the others of its instance, or the kept and unowned volumes of a workload. */
+    private List<JsonNode> select(String source, String failure) {
+        var all = all();
+        var selected = new ArrayList<>(all);
+        if (all.stream().anyMatch(volume -> text(volume, "id").equals(source))) {
+            var instance = source.replaceFirst("\\.[0-9]+$", ".");
+            selected.removeIf(volume -> !text(volume, "id").equals(source)
+                    && !(volume.has("plugin")
+                            && instance.endsWith(".")
+                            && text(volume, "id").startsWith(instance)));
+            return selected;
+        }
+        selected.removeIf(volume -> !Set.of("kept", "unowned").contains(text(volume, "status"))
+                || source.isEmpty()
+                || !List.of(source, "/" + source).contains(text(volume, "workload")));
+        if (selected.isEmpty()) {
+            throw FailedException.refused(failure, whyNotFound(source, all), SEE_LIST);
+        }
+        if (selected.stream()
+                        .map(volume -> List.of(text(volume, "role"), text(volume, "workload")))
+                        .distinct()
+                        .count()
+                > 1) {
+            throw FailedException.refused(
+                    failure, "Several workloads of this name have kept volumes. Specify a volume ID.", SEE_LIST);
+        }
+        return selected;
+    }
+
+    private static String whyNotFound(String source, List<JsonNode> all) {
+        var group = "/" + source.replaceAll("^/|/$", "") + "/";
+        return all.stream()
+                .filter(volume -> text(volume, "status").equals("kept"))
+                .map(volume -> text(volume, "workload"))
+                .filter(workload -> workload.startsWith(group))
+                .findFirst()
+                .map("It is a group. Specify each of its apps and pods, such as '%s'."::formatted)
+                .orElse("No volume has this ID, and no workload of this name has kept volumes.");
+    }
+
+    private List<JsonNode> all() {
+        var volumes = new ArrayList<JsonNode>();
+        JsonNode page;
+        do {
+            page = master.get(LIST + "&offset=" + volumes.size())
+                    .orFail("Cannot list the volumes.", "Check that the masters are upgraded, and run 'moor doctor'.")
+                    .json();
+            page.path("items").forEach(volumes::add);
+        } while (!page.path("items").isEmpty()
+                && volumes.size() < page.path("total").asInt());
+        page.path("unavailable")
+                .forEach(plugin -> verb.warn("Plugin '%s' did not respond, so the owners of its volumes are missing."
+                        .formatted(plugin.asText())));
+        return volumes;
+    }
+
+    private static ObjectNode body(List<JsonNode> volumes) {
+        var body = Json.object();
+        volumes.stream().map(volume -> text(volume, "id")).forEach(body.putArray("volumes")::add);
+        return body;
+    }
+
+    private static String text(JsonNode volume, String field) {
+        return volume.path(field).asText();
+    }
+}

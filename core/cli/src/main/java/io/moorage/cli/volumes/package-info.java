@@ -1,0 +1,5 @@
+/** The command for persistent volumes. */
+@NullMarked
+package io.moorage.cli.volumes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package io.moorage.cli.workload;
+
+import io.moorage.cli.agents.AgentDescription;
+import io.moorage.cli.agents.Agents;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "describe",
+        description = "Show the details of an app, job, task or agent.",
+        footer = {"", "If a workload or task has the same name as an agent, use the agent's full ID."})
+public final class DescribeVerb extends AskingVerb {
+    @Parameters(
+            paramLabel = "ID",
+            description = "ID of a workload or task, KIND:ID, or an agent's ID, ID suffix (A1) or hostname")
+    private String id = "";
+
+    public DescribeVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        var master = master();
+        var lookup = new WorkloadLookup(this, master);
+        var agents = new Agents(master);
+        Optional<WorkloadCommands> workload;
+        try {
+            workload = lookup.findIfPresent(id);
+        } catch (FailedException failed) {
+            // A full agent ID is unambiguous even while a plugin cannot list its workloads.
+            if (!agents.matching(id).contains(id)) {
+                throw failed;
+            }
+            workload = Optional.empty();
+        }
+        if (workload.isPresent()) {
+            workload.get().describe();
+        } else if (agents.matching(id).isEmpty()) {
+            var unknown = lookup.unknown(id);
+            throw FailedException.refused(
+                    unknown.what(), unknown.why(), unknown.remedy() + " List agents with 'moor agents'.");
+        } else {
+            new AgentDescription(this, master, agents.one(agents.find(id))).print();
+        }
+        return ExitCode.OK;
+    }
+}

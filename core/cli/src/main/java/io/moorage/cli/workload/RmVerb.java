@@ -1,0 +1,42 @@
+package io.moorage.cli.workload;
+
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.volumes.VolumeCommands;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "rm", description = "Remove a workload and stop its tasks.")
+public final class RmVerb extends AskingVerb {
+    @Parameters(paramLabel = "ID", description = "workload ID, or KIND:ID")
+    private String id = "";
+
+    @Option(names = "--purge", description = "also delete its persistent volumes at once")
+    private boolean purge;
+
+    @Option(names = "--detach", description = "do not wait while the workload is stopping")
+    private boolean detach;
+
+    public RmVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        var lookup = new WorkloadLookup(this, master());
+        var found = lookup.findIfPresent(id);
+        var volumes = new VolumeCommands(this, master());
+        if (found.isEmpty() && purge && volumes.hasKept(id)) {
+            volumes.destroy(id);
+            return ExitCode.OK;
+        }
+        var workload = found.orElseThrow(() -> lookup.unknown(id));
+        workload.remove(purge);
+        if (!detach) {
+            workload.awaitRemoval();
+        }
+        return ExitCode.OK;
+    }
+}

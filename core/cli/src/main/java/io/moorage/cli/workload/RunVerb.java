@@ -1,0 +1,129 @@
+package io.moorage.cli.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.UserFile;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionFile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "run",
+        description = "Run the services, jobs or other workloads defined in a file and follow their progress.",
+        footer = {
+            "",
+            "A definition with 'kind' goes to the plugin that serves that kind.",
+            "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
+                    + "or 'steps' a batch job, otherwise a service.",
+            "An existing service is updated; fields omitted from the file keep their values unless --replace is set."
+        })
+public final class RunVerb extends AskingVerb {
+    @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, or - for standard input")
+    private String file = "";
+
+    @Option(names = "--detach", description = "submit and return without waiting")
+    private boolean detach;
+
+    @Option(names = "--dry-run", description = "validate, preview the changes and check for capacity; apply nothing")
+    private boolean dryRun;
+
+    @Option(names = "--force", description = "override a deployment in progress")
+    private boolean force;
+
+    @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
+    private boolean replace;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
+    private int timeoutSeconds = 60;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "TIME",
+            description = "how long a service's new instances must stay up (default: MOOR_WATCH, or 3s)")
+    private Optional<String> watch = Optional.empty();
+
+    public RunVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, this::warn));
+        if (force && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
+            throw FailedException.usage(
+                    "Cannot use '--force' with '%s'.".formatted(file),
+                    "The file defines a batch job, and batch jobs have no deployments.",
+                    "Retry without --force.");
+        }
+        var submissions = submissions(definitions);
+        var results = dryRun ? submissions.stream().map(Submission::preview).toList() : apply(submissions);
+        answer(
+                results.size() == 1
+                        ? results.getFirst()
+                        : Json.object().arrayNode().addAll(results));
+        if (dryRun && definitions.stream().anyMatch(definition -> definition.kind() != Definition.Kind.BATCH)) {
+            say("To apply: moor run %s%s%s%s"
+                    .formatted(file, replace ? " --replace" : "", force ? " --force" : "", sameMaster()));
+        }
+        return submissions.stream().anyMatch(Submission::neverFits) ? ExitCode.REFUSED : ExitCode.OK;
+    }
+
+    /** Validates every definition before submitting any, and submits all before waiting for any. */
+    private static List<JsonNode> apply(List<Submission> submissions) throws InterruptedException {
+        if (submissions.size() == 1) {
+            return List.of(submissions.getFirst().run());
+        }
+        submissions.forEach(Submission::validate);
+        submissions.forEach(Submission::submit);
+        var results = new ArrayList<JsonNode>();
+        for (var submission : submissions) {
+            results.add(submission.await());
+        }
+        return results;
+    }
+
+    private List<Submission> submissions(List<Definition> definitions) {
+        var master = master();
+        var options = new Submission.Options(detach, force, replace, Duration.ofSeconds(timeoutSeconds), watchTime());
+        var byKind = definitions.stream()
+                .collect(Collectors.groupingBy(
+                        Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
+        var adapters = KindAdapter.all(this, master);
+        var submissions = new ArrayList<Submission>();
+        for (var definition : definitions) {
+            var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
+            var adapter = adapters.get(definition.kindName());
+            submissions.add(
+                    adapter == null || definition.namesKind()
+                            ? new KindRun(this, master, definition, options, siblings.keySet())
+                            : adapter.submission(definition, options, siblings));
+        }
+        return JointDeployment.combine(master, options, submissions);
+    }
+
+    private Duration watchTime() {
+        var text = watch.or(() -> surroundings().variable("MOOR_WATCH")).orElse("3s");
+        return Words.parsedDuration(text)
+                .orElseThrow(() -> FailedException.usage(
+                        "Invalid value for --watch or MOOR_WATCH: '%s'.".formatted(text),
+                        "Expected a number followed by s, m or h.",
+                        "moor run FILE --watch 10s"));
+    }
+}

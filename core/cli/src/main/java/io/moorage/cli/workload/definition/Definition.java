@@ -1,0 +1,88 @@
+package io.moorage.cli.workload.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Json;
+import io.moorage.codec.text.SourceMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** One workload definition from a file, with the settings of the enclosing groups that have any. */
+public record Definition(Kind kind, ObjectNode json, String file, SourceMap source, List<JsonNode> groups) {
+    /** The formats whose fields the CLI knows. */
+    public enum Kind {
+        SERVICE,
+        POD,
+        CRON,
+        BATCH,
+        OTHER;
+
+        public static Kind named(String name) {
+            return Stream.of(values())
+                    .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(name))
+                    .findFirst()
+                    .orElse(OTHER);
+        }
+
+        static Kind of(JsonNode json) {
+            if (json.path("kind").isTextual()) {
+                return named(json.get("kind").asText());
+            }
+            if (json.has("containers")
+                    && Stream.of("cmd", "args", "command", "container").noneMatch(json::has)) {
+                return POD;
+            }
+            if (Stream.of("array", "matrix", "steps").anyMatch(json::has)
+                    || (json.has("tasks") && !isExportedApp(json))) {
+                return BATCH;
+            }
+            return isTriggered(json) || (json.has("name") && json.has("command") && !json.has("id")) ? CRON : SERVICE;
+        }
+
+        private static boolean isExportedApp(JsonNode json) {
+            return !json.path("tasks").path(0).isTextual()
+                    && Stream.of("cmd", "args", "instances", "version").anyMatch(json::has);
+        }
+    }
+
+    static boolean isTriggered(JsonNode json) {
+        return json.has("schedule") || json.has("parents");
+    }
+
+    public boolean namesKind() {
+        return json.path("kind").isTextual();
+    }
+
+    /** Returns the kind that the definition names, or else the kind that its fields imply. */
+    public String kindName() {
+        return namesKind() ? json.get("kind").asText() : kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the absolute app ID, the cron job's name or the batch job's ID. */
+    public String id() {
+        var id = json.path(idField()).asText("");
+        return hasPathId() && !id.startsWith("/") ? "/" + id : id;
+    }
+
+    /** Returns the IDs of the jobs that must exist before this one. */
+    public List<String> prerequisites() {
+        return hasPathId() || kind == Kind.OTHER
+                ? List.of()
+                : Json.elements(json.path(kind == Kind.CRON ? "parents" : "after")).stream()
+                        .map(JsonNode::asText)
+                        .toList();
+    }
+
+    boolean hasPathId() {
+        return kind == Kind.SERVICE || kind == Kind.POD;
+    }
+
+    int line() {
+        return source.line(json, idField());
+    }
+
+    private String idField() {
+        return kind == Kind.CRON ? "name" : "id";
+    }
+}

@@ -1,0 +1,145 @@
+package io.moorage.cli.workload.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Json;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Extracts the definitions from a file's documents, lists, groups and API exports. */
+public final class DefinitionFile {
+    private static final List<String> GROUP_MEMBERS = List.of("apps", "pods", "groups", "jobs", "*");
+    private static final List<String> GROUP_KEYS =
+            List.of("id", "apps", "groups", "jobs", "*", "pods", "dependencies", "enforceRole", "version");
+
+    private final String file;
+    private final Consumer<String> warnings;
+    private final SourceMap source = new SourceMap();
+    private final FieldCatalog catalog = new FieldCatalog(source, this::warn);
+    private final List<Definition> definitions = new ArrayList<>();
+
+    private final List<JsonNode> enclosingGroups = new ArrayList<>();
+
+    private DefinitionFile(String file, Consumer<String> warnings) {
+        this.file = file;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Returns at least one definition, with each job after the jobs that it depends on.
+     *
+     * @throws InvalidTextException if the text is malformed or contains anything but definitions
+     */
+    public static List<Definition> parse(String file, String text, Consumer<String> warnings) {
+        return new DefinitionFile(file, warnings).read(text);
+    }
+
+    private List<Definition> read(String text) {
+        boolean json = UserJson.looksLikeJson(text) && !file.matches("(?i).*\\.ya?ml");
+        var documents = json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
+        for (var duplicate : source.duplicates()) {
+            warn(
+                    duplicate.line(),
+                    "Duplicate key '%s' overrides the value on line %d."
+                            .formatted(duplicate.key(), duplicate.earlierLine()));
+        }
+        documents.forEach(document -> collect(document, "", 1));
+        if (definitions.isEmpty()) {
+            throw new InvalidTextException(1, "the file is empty or defines no service or job");
+        }
+        return SubmissionOrder.sort(definitions);
+    }
+
+    private void collect(JsonNode node, String group, int line) {
+        if (node.isArray()) {
+            node.forEach(element -> collect(element, group, line));
+        } else if (!(node instanceof ObjectNode object)) {
+            throw new InvalidTextException(
+                    line, "expected a JSON or YAML definition, such as {\"id\": \"/web\", \"cmd\": \"...\"}");
+        } else if (node.path("kind").isTextual()) {
+            // The output of 'moor describe -o json' wraps the definition.
+            add(
+                    node.has("components") && node.has("state") && node.get("definition") instanceof ObjectNode wrapped
+                            ? wrapped.set("kind", node.get("kind"))
+                            : object,
+                    group);
+        } else if (Stream.of("cmd", "args", "command", "container").anyMatch(node::has)) {
+            add(object, group);
+        } else if (node.path("app").isObject() && !node.has("id")) {
+            catalog.checkKeys(node, List.of("app"), "");
+            collect(node.get("app"), group, line);
+        } else if (node.path("definition").isObject()) {
+            collect(node.get("definition"), group, line);
+        } else if (GROUP_MEMBERS.stream().anyMatch(node::has)) {
+            collectGroup(node, group);
+        } else {
+            add(object, group);
+        }
+    }
+
+    private void collectGroup(JsonNode group, String parent) {
+        catalog.checkKeys(group, GROUP_KEYS, "");
+
+        var path = resolve(parent, group.path("id").asText(""));
+        int depth = enclosingGroups.size();
+        if (!group.path("dependencies").isEmpty() || group.path("enforceRole").asBoolean()) {
+            var settings = Json.object().put("id", path);
+            Stream.of("dependencies", "enforceRole")
+                    .filter(group::hasNonNull)
+                    .forEach(key -> settings.set(key, group.get(key)));
+            enclosingGroups.add(settings);
+        }
+        for (var key : GROUP_MEMBERS) {
+            var members = group.path(key);
+            if (key.equals("groups")
+                    && members.isArray()
+                    && members.valueStream().allMatch(JsonNode::isObject)) {
+                members.forEach(child -> collectGroup(child, path));
+            } else if (group.hasNonNull(key)) {
+                collect(members, path, source.line(group, key));
+            }
+        }
+        enclosingGroups.subList(depth, enclosingGroups.size()).clear();
+    }
+
+    private void add(ObjectNode json, String group) {
+        var kind = Definition.Kind.of(json);
+        var definition = new Definition(kind, json, file, source, List.copyOf(enclosingGroups));
+        catalog.apply(kind, json);
+        if (kind == Definition.Kind.POD && !enclosingGroups.isEmpty()) {
+            warn(
+                    definition.line(),
+                    "A pod is submitted without its group's settings. Use PUT /v2/groups to apply them.");
+        }
+        if (definition.hasPathId()) {
+            if (!json.path("id").isTextual() || json.get("id").asText().isBlank()) {
+                throw new InvalidTextException(definition.line(), "a service needs an 'id', such as \"/web\"");
+            }
+            if (!group.isEmpty()) {
+                json.put("id", resolve(group, json.get("id").asText()));
+            }
+        } else if (kind == Definition.Kind.CRON && !Definition.isTriggered(json)) {
+            throw new InvalidTextException(
+                    definition.line(),
+                    "a cron job needs 'schedule' or 'parents'; the schedule R1//P1D runs it once, now");
+        } else if (kind == Definition.Kind.CRON
+                && !json.path("parents").isEmpty()
+                && !json.path("schedule").asText("").isEmpty()) {
+            warn(source.line(json, "schedule"), "The 'schedule' is ignored because the job has 'parents'.");
+        }
+        definitions.add(definition);
+    }
+
+    private static String resolve(String group, String id) {
+        return (id.startsWith("/") ? id : group + "/" + id.replaceFirst("^\\./", "")).replaceFirst("/$", "");
+    }
+
+    private void warn(int line, String message) {
+        warnings.accept("%s, line %d: %s".formatted(file, line, message));
+    }
+}

@@ -1,0 +1,190 @@
+package io.moorage.cli.workload.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.cli.client.Json;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
+import io.moorage.codec.text.UserText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/**
+ * Builds JSON trees from YAML. It works on parser events because a YAML loader would guess the types of unquoted
+ * values and lose their spelling and line. An alias is expanded by reading its anchor's events again.
+ */
+final class YamlReader {
+    /** Limits how many values aliases may add to a file. */
+    private static final int EXPANSION_MAX = 1_000_000;
+
+    private static final String STANDARD_TAG = "tag:yaml.org,2002:";
+    private static final Set<String> TAGS = Set.of("str", "int", "float", "bool", "null", "map", "seq");
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+
+    private final List<Event> events = new ArrayList<>();
+    /** Maps the position of each alias to that of its anchor. */
+    private final Map<Integer, Integer> aliases = new HashMap<>();
+
+    private final SourceMap source;
+    private int position;
+    private int values;
+
+    private YamlReader(SourceMap source) {
+        this.source = source;
+    }
+
+    /** Returns the documents that are not empty. */
+    static List<JsonNode> parseAll(String text, SourceMap source) {
+        var reader = new YamlReader(source);
+        try {
+            reader.scan(text);
+        } catch (MarkedYamlEngineException malformed) {
+            var at = malformed.getProblemMark();
+            throw new InvalidTextException(
+                    at.map(Mark::getLine).orElse(0) + 1,
+                    at.map(Mark::getColumn).orElse(0) + 1,
+                    "invalid YAML (%s); check the indentation, and quote values that contain ': ' or start with a symbol"
+                            .formatted(malformed.getProblem()));
+        } catch (YamlEngineException malformed) {
+            long line = text.codePoints()
+                    .takeWhile(StreamReader::isPrintable)
+                    .filter(c -> c == '\n')
+                    .count();
+            throw new InvalidTextException((int) line + 1, "invalid YAML (%s)".formatted(malformed.getMessage()));
+        }
+        return reader.documents();
+    }
+
+    private void scan(String text) {
+        var settings =
+                LoadSettings.builder().setCodePointLimit(UserText.BYTES_MAX).build();
+        var anchors = new HashMap<Anchor, Integer>();
+        for (var event : new Parse(settings).parseString(text)) {
+            if (event instanceof AliasEvent alias) {
+                aliases.put(events.size(), anchors.getOrDefault(alias.getAlias(), -1));
+            } else if (event instanceof NodeEvent node) {
+                node.getAnchor().ifPresent(anchor -> anchors.put(anchor, events.size()));
+            }
+            events.add(event);
+        }
+    }
+
+    private List<JsonNode> documents() {
+        var documents = new ArrayList<JsonNode>();
+        while (position < events.size()) {
+            if (events.get(position) instanceof NodeEvent) {
+                documents.add(value(0));
+            } else {
+                position++;
+            }
+        }
+        documents.removeIf(JsonNode::isNull);
+        return documents;
+    }
+
+    private JsonNode value(int depth) {
+        var event = events.get(position++);
+        if (depth > UserJson.DEPTH_MAX) {
+            throw error(event, "values are nested too deeply, or an alias refers to itself");
+        }
+        if (++values > events.size() + EXPANSION_MAX) {
+            throw error(event, "aliases expand to more than %d values".formatted(EXPANSION_MAX));
+        }
+        if (event instanceof CollectionStartEvent start) {
+            start.getTag().ifPresent(tag -> checkTag(start, tag));
+            var collection = start instanceof MappingStartEvent ? mapping(depth + 1) : sequence(depth + 1);
+            position++;
+            return collection;
+        }
+        return event instanceof ScalarEvent scalar ? scalar(scalar) : alias(event, depth);
+    }
+
+    private JsonNode alias(Event event, int depth) {
+        int resume = position;
+        position = aliases.getOrDefault(resume - 1, -1);
+        if (position < 0) {
+            throw error(event, "the alias has no anchor; quote values that start with '*'");
+        }
+        var value = value(depth);
+        position = resume;
+        return value;
+    }
+
+    private JsonNode sequence(int depth) {
+        var array = JsonNodeFactory.instance.arrayNode();
+        while (events.get(position) instanceof NodeEvent) {
+            array.add(value(depth));
+        }
+        return array;
+    }
+
+    private JsonNode mapping(int depth) {
+        var object = JsonNodeFactory.instance.objectNode();
+        var inherited = new ArrayList<JsonNode>();
+        while (events.get(position) instanceof NodeEvent event) {
+            var key = value(depth);
+            var value = value(depth);
+            if (key.isContainerNode()) {
+                throw error(event, "a key must be text; quote values that start with '{' or '['");
+            }
+            if (key instanceof PlainScalar && key.asText().equals("<<")) {
+                inherited.addAll(value.isArray() ? Json.elements(value) : List.of(value));
+                if (!inherited.stream().allMatch(JsonNode::isObject)) {
+                    throw error(event, "'<<' needs a mapping or a list of mappings");
+                }
+            } else {
+                source.put(
+                        object, event instanceof ScalarEvent name ? name.getValue() : key.asText(), value, line(event));
+            }
+        }
+        for (var parent : inherited) {
+            parent.forEachEntry((key, value) -> {
+                if (!object.has(key)) {
+                    source.put(object, key, value, source.line(parent, key));
+                }
+            });
+        }
+        return object;
+    }
+
+    private static JsonNode scalar(ScalarEvent scalar) {
+        scalar.getTag().ifPresent(tag -> checkTag(scalar, tag));
+        if (scalar.getTag().map(tag -> tag.endsWith(":str")).orElse(!scalar.isPlain())) {
+            return TextNode.valueOf(scalar.getValue());
+        }
+        return NULLS.contains(scalar.getValue()) ? NullNode.getInstance() : new PlainScalar(scalar.getValue());
+    }
+
+    private static void checkTag(Event event, String tag) {
+        if (!TAGS.contains(tag.replace(STANDARD_TAG, ""))) {
+            throw error(event, "the YAML tag is not supported; quote values that start with '!'");
+        }
+    }
+
+    private static int line(Event event) {
+        return event.getStartMark().map(Mark::getLine).orElse(0) + 1;
+    }
+
+    private static InvalidTextException error(Event event, String cause) {
+        return new InvalidTextException(line(event), cause);
+    }
+}

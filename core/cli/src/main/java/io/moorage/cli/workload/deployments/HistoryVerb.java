@@ -1,0 +1,65 @@
+package io.moorage.cli.workload.deployments;
+
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.workload.WorkloadLookup;
+import io.moorage.cli.workload.service.FieldDiff;
+import io.moorage.cli.workload.service.History;
+import io.moorage.cli.workload.service.Services;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "history", description = "List an app's versions, what each changed and whether it became healthy.")
+public final class HistoryVerb extends AskingVerb {
+    private static final int FIELDS_MAX = 5;
+
+    @Parameters(index = "0", paramLabel = "ID", description = "app ID")
+    private String id = "";
+
+    public HistoryVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        var services = new Services(master());
+        var history = History.read(
+                services,
+                new WorkloadLookup(this, services.master())
+                        .find(id)
+                        .app("show the history of")
+                        .id());
+        answer(history.json());
+        var table = new Table("#", "VERSION", "OUTCOME", "INSTANCES", "CHANGED");
+        var versions = history.versions();
+        for (int i = 0; i < versions.size(); i++) {
+            var version = versions.get(i);
+            table.row(
+                    Integer.toString(i),
+                    version.path("version").asText(),
+                    version.path("outcome").asText(),
+                    version.at("/definition/instances").asText(),
+                    i + 1 < versions.size() ? changes(History.diff(versions.get(i + 1), version)) : "");
+        }
+        say(table);
+        versions.stream()
+                .filter(version -> version.has("failure"))
+                .findFirst()
+                .ifPresent(version ->
+                        say("Latest failure: " + version.get("failure").asText()));
+        return ExitCode.OK;
+    }
+
+    private static String changes(List<FieldDiff.Entry> diff) {
+        return diff.isEmpty()
+                ? "(restart)"
+                : diff.stream()
+                        .limit(FIELDS_MAX)
+                        .map(FieldDiff.Entry::path)
+                        .collect(Collectors.joining(", ", "", diff.size() > FIELDS_MAX ? ", ..." : ""));
+    }
+}

@@ -1,0 +1,149 @@
+package io.moorage.cli.workload.definition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.codec.text.InvalidTextException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DefinitionFileTest {
+    private final List<String> warnings = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "on", "true", "0755", "1.10", "1e3", "0x1F", "22:22", "2026-01-01", "1_000", ".inf"})
+    void shouldKeepUnquotedYamlTextAsWritten(String value) {
+        var json = parse("id: a\nmem: 64\nrequirePorts: no\nargs: [$]\nenv:\n  $: $".replace("$", value))
+                .getFirst()
+                .json();
+
+        assertThat(json.toString().replace('"', '\''))
+                .isEqualTo("{'id':'a','mem':64,'requirePorts':false,'args':['$'],'env':{'$':'$'}}".replace("$", value));
+    }
+
+    @Test
+    void shouldPreferOwnKeysAndThenEarlierMergedKeys() {
+        var json = parse(
+                        "x-a: &a {mem: 1, cpus: &n 1.50}\nx-b: &b {cpus: 2, disk: 2}\nid: a\nmem: 3\n<<: [*a, *b]\ncmd: *n")
+                .getFirst()
+                .json();
+
+        assertThat(json.toString().replace('"', '\''))
+                .isEqualTo("{'id':'a','mem':3,'cmd':'1.50','cpus':1.50,'disk':2}");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "---\nid: g/a\n---\nid: g/h/b\n---\n",
+                "// note\n[{id: 'g/a'}, /* b */ {id: '/g/h/b',},]",
+                "{id: 'g', apps: [{id: 'a'}], groups: [{id: 'empty'}, {id: 'h', apps: [{id: 'b'}]}]}",
+                "{app: {id: '/g/a', cmd: 'x', tasks: []}}\n{apps: [{id: '/g/h/b'}]}"
+            })
+    void shouldFindEveryDefinition(String text) {
+        assertThat(parse(text))
+                .allMatch(found -> found.kind() == Definition.Kind.SERVICE)
+                .extracting(Definition::id)
+                .containsExactly("/g/a", "/g/h/b");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void shouldReadAPodInAGroup() {
+        var pod = parse("id: g\npods:\n- id: p\n  containers: [{name: 1, resources: {mem: 8, cpu: 1}}]")
+                .getFirst();
+
+        assertThat(pod.kindName() + ":" + pod.id()).isEqualTo("pod:/g/p");
+        assertThat(pod.json().toString().replace('"', '\'')).contains("'name':'1'", "'mem':8");
+        assertThat(warnings).singleElement().asString().contains("Did you mean 'cpus'?");
+    }
+
+    @Test
+    void shouldWarnOfUnknownAndDuplicateKeys() {
+        parse("id: a\nid: b\nmemory: 1\ncomand: x\nhealthChecks:\n- port_index: 0");
+
+        assertThat(warnings)
+                .containsExactly(
+                        "f, line 2: Duplicate key 'id' overrides the value on line 1.",
+                        "f, line 3: Unknown key 'memory'. Did you mean 'mem'?",
+                        "f, line 4: Unknown key 'comand'. Did you mean 'cmd'?",
+                        "f, line 6: Unknown key 'healthChecks.port_index'. Did you mean 'portIndex'?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "id: a\ncmd: ! true",
+                "id: a\ncmd: *x",
+                "id: a\nenv: &x [*x]",
+                "id: a\ncmd: {{ x }}",
+                "id: a\n<<: 1",
+                "id: a\ncmd: \033\n\n",
+                "- id: a\n- id: /a",
+                "{id: 'a'\ncmd: 'x'}",
+                "\n- {name: a, parents: [b]}\n- {name: b, parents: [a]}"
+            })
+    void shouldNameTheLineOfAnError(String text) {
+        assertThatThrownBy(() -> parse(text))
+                .isInstanceOf(InvalidTextException.class)
+                .hasMessageStartingWith("Line 2");
+    }
+
+    @Test
+    void shouldLimitAliasExpansion() {
+        var text = IntStream.range(0, 30)
+                .mapToObj(i -> "- &a%d [*a%d, *a%d]\n".formatted(i + 1, i, i))
+                .collect(Collectors.joining("", "- &a0 x\n", ""));
+
+        assertThatThrownBy(() -> parse(text)).hasMessageContaining("aliases expand");
+    }
+
+    @Test
+    void shouldReadBackRandomTextFromBothFormats() {
+        var alphabet = "a0 #:'\"\\/*&!{[,\n\té日😀".codePoints().toArray();
+        for (int seed = 0; seed < 100; seed++) {
+            var value = TextNode.valueOf(new Random(seed)
+                    .ints(2000, 0, alphabet.length)
+                    .mapToObj(i -> Character.toString(alphabet[i]))
+                    .collect(Collectors.joining()));
+            for (var text : List.of("id: a\ncmd: " + value, "{id: 'a', cmd: " + value + "}")) {
+                assertThat(parse(text).getFirst().json().path("cmd").asText())
+                        .as("seed %d", seed)
+                        .isEqualTo(value.asText());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "apps:\n- &a {id: a, mem: 1.5}\n- <<: *a\n  id: \"b\"\n",
+                "{\"apps\": [{\"id\": \"a\", \"mem\": 1.5}]}"
+            })
+    void shouldReadOrRejectDamagedFilesWithoutCrashing(String valid) {
+        var symbols = "{}[]:,-&*!|>%\"'\\#\n e";
+        for (int seed = 0; seed < 2000; seed++) {
+            var random = new Random(seed);
+            var text = new StringBuilder(valid);
+            random.ints(2, 0, valid.length())
+                    .forEach(i -> text.setCharAt(i, symbols.charAt(random.nextInt(symbols.length()))));
+            try {
+                assertThat(parse(text.toString())).as("seed %d", seed).isNotEmpty();
+            } catch (RuntimeException rejected) {
+                assertThat(rejected).as("seed %d: %s", seed, text).isInstanceOf(InvalidTextException.class);
+            }
+        }
+    }
+
+    private List<Definition> parse(String text) {
+        return DefinitionFile.parse("f", text, warnings::add);
+    }
+}
