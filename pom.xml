@@ -11,6 +11,7 @@
 
   <modules>
     <module>core/api</module>
+    <module>core/testing</module>
     <module>core/link</module>
     <module>core/trust</module>
     <module>core/codec</module>
