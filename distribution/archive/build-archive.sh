@@ -37,6 +37,11 @@ cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/framew
   "$target/content/$name/clients"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/examples" "$root/docs" \
   "$built/moor.jar" "$built/lib" "$built/plugins" "$built/maven" "$here/target/runtime" "$target/content/$name"
+# The manual refers to these sources by their path in a checkout.
+for example in plugins/example-scheduler plugins/example-crew; do
+  mkdir "$target/content/$name/$example"
+  cp -R "$root/$example/README.md" "$root/$example/src" "$target/content/$name/$example"
+done
 # Maven's own notes in there tell the time of the build.
 find "$target/content/$name/maven" -type f ! -name '*.jar' ! -name '*.pom' -delete
 # Whoever unpacks it may read it, whatever the umask was here.

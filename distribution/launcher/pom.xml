@@ -205,31 +205,31 @@
                 <resource>
                   <directory>${project.basedir}/../../frameworks/marathon-like/target</directory>
                   <includes>
-                    <include>*.zip</include>
+                    <include>*-${project.version}.zip</include>
                   </includes>
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/chronos-like/target</directory>
                   <includes>
-                    <include>*.zip</include>
+                    <include>*-${project.version}.zip</include>
                   </includes>
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/batch/target</directory>
                   <includes>
-                    <include>*.zip</include>
+                    <include>*-${project.version}.zip</include>
                   </includes>
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/engines/target</directory>
                   <includes>
-                    <include>*.zip</include>
+                    <include>*-${project.version}.zip</include>
                   </includes>
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/bin-packing-allocator/target</directory>
                   <includes>
-                    <include>*.zip</include>
+                    <include>*-${project.version}.zip</include>
                   </includes>
                 </resource>
                 <resource>

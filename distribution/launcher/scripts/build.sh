@@ -133,8 +133,8 @@ compile() {
   want_npm
   # The stamp predates the build, so that an edit during the build triggers another.
   echo "$1" >"$root/.build/stamp.new"
-  # Maven would leave the jars of dependencies that are no longer used.
-  rm -rf "$root/distribution/launcher/target/lib"
+  # Maven would leave unused dependencies, and the plugins and jars of another version.
+  rm -rf "$root/distribution/launcher/target"/{lib,plugins,maven}
   package_module "${arguments[@]}"
   keep_built
   mv "$root/.build/stamp.new" "$root/.build/stamp"

@@ -43,7 +43,7 @@ public final class LoadedPlugin implements Closeable {
     public static LoadedPlugin load(
             PluginZip zip, ExtensionKind kind, Map<String, String> settings, Origin origin, UnpackedZips unpacked)
             throws IOException, PluginRefusedException {
-        zip.checkRequires();
+        SpiVersions.check(zip.requires());
         var plugin = new LoadedPlugin(unpacked, unpacked.take(zip), origin);
         try {
             var index = plugin.pf4j.index();

@@ -1,5 +1,7 @@
 package io.moorage.hosting;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -115,14 +117,22 @@ public final class PluginFolder {
         }
     }
 
-    /** Returns the readable zips, sorted by file name. */
+    /**
+     * Returns the readable zips: those with this build's version, then the others, each by file name. Unpacking a release
+     * over an older one leaves the older bundled zips, and callers take the first zip of an ID.
+     */
     public List<PluginZip> all() {
+        return all(PluginFolder.class.getPackage().getImplementationVersion());
+    }
+
+    List<PluginZip> all(@Nullable String buildVersion) {
         var zips = new ArrayList<PluginZip>();
         for (var file : seen.values()) {
             if (file.result().orElse(null) instanceof Valid readable) {
                 zips.add(readable.zip());
             }
         }
+        zips.sort(Comparator.comparing(zip -> !zip.version().equals(buildVersion)));
         return zips;
     }
 

@@ -12,19 +12,15 @@ import java.util.HexFormat;
 import java.util.Properties;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import org.pf4j.DefaultVersionManager;
 
 /**
  * A plugin's zip as it tells of itself, read without running any of its code.
  *
- * @param requires which versions of the SPI it runs on, as PF4J reads it; {@code *} for any
+ * @param requires which versions of the SPI it runs on, as {@link SpiVersions} reads it; {@code *} for any
  * @param sha256 of the file's bytes, in hexadecimal digits
  * @param allocates whether it is an allocator and no scheduler
  */
 public record PluginZip(Path file, PluginId id, String version, String requires, String sha256, boolean allocates) {
-    /** Of what {@code plugin.requires} is compared with: the scheduler SPI, as its types' {@code @since} say. */
-    public static final String SPI_VERSION = "0.1.0";
-
     static final int DESCRIPTOR_BYTES_MAX = 64 * 1024;
     private static final String DESCRIPTOR = "plugin.properties";
 
@@ -72,34 +68,6 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
         } catch (IllegalArgumentException e) {
             throw new PluginRefusedException(
                     "The zip's plugin.properties cannot be read: %s.".formatted(e.getMessage()), e);
-        }
-    }
-
-    /** Whether it runs on this SPI. A version alone means that one or a newer one. */
-    public void checkRequires() throws PluginRefusedException {
-        var constraint = requires.matches("[0-9]+\\.[0-9]+\\.[0-9]+") ? ">=" + requires : requires;
-        boolean fits;
-        try {
-            fits = constraint.isEmpty()
-                    || "*".equals(constraint)
-                    || new DefaultVersionManager().checkVersionConstraint(SPI_VERSION, constraint);
-        } catch (RuntimeException e) {
-            throw new PluginRefusedException(
-                    "The plugin.requires value '%s' is not a valid version.".formatted(requires), e);
-        }
-        if (!fits) {
-            throw new PluginRefusedException(
-                    "The plugin requires version %s of the plugin SPI, but this host has %s. Use a compatible version of the plugin, or upgrade Moorage."
-                            .formatted(requires, SPI_VERSION));
-        }
-    }
-
-    /** Whether this is the version of an SPI that came after ours; what is no version is. */
-    public static boolean isNewerSpi(String version) {
-        try {
-            return new DefaultVersionManager().compareVersions(version, SPI_VERSION) > 0;
-        } catch (RuntimeException e) {
-            return true;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.hosting.SpiVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
@@ -110,7 +111,7 @@ class HostileZipTest {
         try (var master = RunningMaster.start(data, Map.of("calm", calm));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
-            refused(master, "newer.zip", "requires version 9.0.0 of the plugin SPI, but this host has 0.1.0");
+            refused(master, "newer.zip", "requires version 9.0.0 of the plugin SPI, but this host has " + SpiVersions.CURRENT);
             refused(master, "odd.zip", "'soon' is not a valid version");
             refused(master, "two.zip", "has 2 instantiable extensions of SchedulerFactory");
             refused(master, "future.zip", "UnsupportedClassVersionError");

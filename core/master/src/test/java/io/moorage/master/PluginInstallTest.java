@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.hosting.SpiVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.master.zipped.GoodPlugin;
@@ -385,7 +386,7 @@ class PluginInstallTest {
             Eventually.so(
                     "the newer one is refused",
                     () -> rows(master, "newer").stream()
-                            .anyMatch(row -> row.contains("requires version 9.0.0") && row.contains("has 0.1.0")));
+                            .anyMatch(row -> row.contains("requires version 9.0.0") && row.contains("has " + SpiVersions.CURRENT)));
             assertThat(post(master, "/moorage/v1/plugins/newer/restart", "{\"out_of_process\": true}")
                             .statusCode())
                     .isEqualTo(409);

@@ -1,5 +1,6 @@
 package io.moorage.hosting.process;
 
+import io.moorage.hosting.SpiVersions;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
@@ -131,7 +132,7 @@ public final class PluginProcess implements AutoCloseable {
         watch.start();
         var hello = new FromHost.Hello(
                 HostProtocol.VERSION,
-                PluginZip.SPI_VERSION,
+                SpiVersions.OLDEST,
                 zip.id(),
                 zip.version(),
                 zip.sha256(),

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins;
 
+import io.moorage.hosting.SpiVersions;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
@@ -101,7 +102,7 @@ final class ChildSource implements PluginSource {
 
     @Override
     public Opened open(Consumer<String> lost) throws Exception {
-        zip.checkRequires();
+        SpiVersions.check(zip.requires());
         var child = started();
         if (child.refused()) {
             throw new PluginRefusedException(child.ended().orElse("The plugin process failed to start."));

@@ -1,7 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
-import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
@@ -124,10 +124,10 @@ public final class HostLinks {
                             .formatted(HostProtocol.VERSION, hello.protocolVersion()),
                     true));
         }
-        if (PluginZip.isNewerSpi(hello.spiVersion())) {
+        if (SpiVersions.isUnknown(hello.spiVersion())) {
             return Optional.of(new ToHost.Refused(
                     "This master supports scheduler SPI version %s, but the host uses version %s. Upgrade the master first."
-                            .formatted(PluginZip.SPI_VERSION, hello.spiVersion()),
+                            .formatted(SpiVersions.CURRENT, hello.spiVersion()),
                     true));
         }
         synchronized (places) {
