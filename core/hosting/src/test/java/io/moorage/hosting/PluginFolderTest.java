@@ -16,7 +16,8 @@ class PluginFolderTest {
     @Test
     void shouldListTheZipOfThisBuildBeforeThoseThatOtherReleasesLeft(@TempDir Path directory) throws IOException {
         for (var version : List.of("0.1.0-SNAPSHOT", "0.3.0", "0.4.0")) {
-            try (var zip = new ZipOutputStream(Files.newOutputStream(directory.resolve("service-" + version + ".zip")))) {
+            try (var zip =
+                    new ZipOutputStream(Files.newOutputStream(directory.resolve("service-" + version + ".zip")))) {
                 zip.putNextEntry(new ZipEntry("plugin.properties"));
                 zip.write(("plugin.id=service\nplugin.version=" + version).getBytes(StandardCharsets.UTF_8));
             }
@@ -25,6 +26,8 @@ class PluginFolderTest {
 
         folder.look(false);
 
-        assertThat(folder.all("0.3.0")).extracting(PluginZip::version).containsExactly("0.3.0", "0.1.0-SNAPSHOT", "0.4.0");
+        assertThat(folder.all("0.3.0"))
+                .extracting(PluginZip::version)
+                .containsExactly("0.3.0", "0.1.0-SNAPSHOT", "0.4.0");
     }
 }

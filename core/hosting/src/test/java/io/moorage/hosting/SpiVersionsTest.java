@@ -8,16 +8,57 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SpiVersionsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"", "*", "0", "0.x", "0.0.1", "0.1", "0.1.0", "=0.1.0", "0.1.x", "0.1.*", "~0.1", "^0.1.0", "<0.2.0", "<=0.1.0", ">=0.1.0", ">=0.1.0 & <0.2.0", ">=0.1 && <0.2", "0.1 - 0.2", "0.1.0 | 9.0.0", "!=0.3.0", "!(>0.1.0)"})
+    @ValueSource(
+            strings = {
+                "",
+                "*",
+                "0",
+                "0.x",
+                "0.0.1",
+                "0.1",
+                "0.1.0",
+                "=0.1.0",
+                "0.1.x",
+                "0.1.*",
+                "~0.1",
+                "^0.1.0",
+                "<0.2.0",
+                "<=0.1.0",
+                ">=0.1.0",
+                ">=0.1.0 & <0.2.0",
+                ">=0.1 && <0.2",
+                "0.1 - 0.2",
+                "0.1.0 | 9.0.0",
+                "!=0.3.0",
+                "!(>0.1.0)"
+            })
     void shouldAcceptWhatEarlierReleasesAccepted(String requires) {
         assertThatCode(() -> SpiVersions.check(requires)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"%s", "%s.0", "=%s.0", "%s.x", "~%s", "^%s.0", ">=%s", ">= %s.0", "v%s", "%s.0-SNAPSHOT", ">=%s.0-SNAPSHOT", ">=%s & <1.0", ">=%s.0 <1.0.0", ">=%s, <1"})
+    @ValueSource(
+            strings = {
+                "%s",
+                "%s.0",
+                "=%s.0",
+                "%s.x",
+                "~%s",
+                "^%s.0",
+                ">=%s",
+                ">= %s.0",
+                "v%s",
+                "%s.0-SNAPSHOT",
+                ">=%s.0-SNAPSHOT",
+                ">=%s & <1.0",
+                ">=%s.0 <1.0.0",
+                ">=%s, <1"
+            })
     void shouldAcceptEveryVersionInEverySpelling(String spelling) {
         for (var version : new String[] {"0.1", "0.2", "0.3"}) {
-            assertThatCode(() -> SpiVersions.check(spelling.formatted(version))).as(version).doesNotThrowAnyException();
+            assertThatCode(() -> SpiVersions.check(spelling.formatted(version)))
+                    .as(version)
+                    .doesNotThrowAnyException();
         }
     }
 
@@ -25,7 +66,8 @@ class SpiVersionsTest {
     @ValueSource(strings = {"9", "9.0", "9.0.0", "v9.0.0-SNAPSHOT", ">=0.99", "<0.1.0", ">=0.1, <0.1"})
     void shouldRejectOtherVersions(String requires) {
         assertThatThrownBy(() -> SpiVersions.check(requires))
-                .hasMessageContaining("version %s of the plugin SPI, but this host has %s.", requires, SpiVersions.CURRENT);
+                .hasMessageContaining(
+                        "version %s of the plugin SPI, but this host has %s.", requires, SpiVersions.CURRENT);
     }
 
     @ParameterizedTest

@@ -1,12 +1,12 @@
 package io.moorage.master;
 
-import io.moorage.hosting.SpiVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.hosting.SpiVersions;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.HostilePlugins;
 import io.moorage.master.zipped.StormyPlugin;
@@ -111,7 +111,10 @@ class HostileZipTest {
         try (var master = RunningMaster.start(data, Map.of("calm", calm));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
-            refused(master, "newer.zip", "requires version 9.0.0 of the plugin SPI, but this host has " + SpiVersions.CURRENT);
+            refused(
+                    master,
+                    "newer.zip",
+                    "requires version 9.0.0 of the plugin SPI, but this host has " + SpiVersions.CURRENT);
             refused(master, "odd.zip", "'soon' is not a valid version");
             refused(master, "two.zip", "has 2 instantiable extensions of SchedulerFactory");
             refused(master, "future.zip", "UnsupportedClassVersionError");

@@ -1,8 +1,8 @@
 package io.moorage.master;
 
-import io.moorage.hosting.SpiVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.hosting.SpiVersions;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.KeepingPlugin;
 import io.vertx.core.json.JsonObject;
@@ -386,7 +386,8 @@ class PluginInstallTest {
             Eventually.so(
                     "the newer one is refused",
                     () -> rows(master, "newer").stream()
-                            .anyMatch(row -> row.contains("requires version 9.0.0") && row.contains("has " + SpiVersions.CURRENT)));
+                            .anyMatch(row -> row.contains("requires version 9.0.0")
+                                    && row.contains("has " + SpiVersions.CURRENT)));
             assertThat(post(master, "/moorage/v1/plugins/newer/restart", "{\"out_of_process\": true}")
                             .statusCode())
                     .isEqualTo(409);

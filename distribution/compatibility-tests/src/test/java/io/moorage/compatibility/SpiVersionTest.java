@@ -21,7 +21,9 @@ class SpiVersionTest {
         for (var module : List.of("core/api", "core/workload", "plugins/plugin-testkit")) {
             try (var files = Files.walk(Path.of("../..", module, "src/main/java"))) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
-                    SINCE.matcher(Files.readString(file)).results().forEach(since -> firstUse.putIfAbsent(since.group(1), file));
+                    SINCE.matcher(Files.readString(file))
+                            .results()
+                            .forEach(since -> firstUse.putIfAbsent(since.group(1), file));
                 }
             }
         }

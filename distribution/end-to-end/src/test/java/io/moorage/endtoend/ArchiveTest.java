@@ -119,13 +119,9 @@ class ArchiveTest {
 
     @Test
     void shouldContainTheManualWithoutBrokenLinks() throws IOException {
-<<<<<<< HEAD
         assertThat(moorage.root().resolve("docs/workloads/services.md")).isNotEmptyFile();
-=======
-        assertThat(moorage.root().resolve("docs/services.md")).isNotEmptyFile();
         assertThat(moorage.root().resolve("plugins/example-scheduler/src"))
                 .isDirectoryRecursivelyContaining("glob:**/EverywhereScheduler.java");
->>>>>>> b0855e35 (plugins: let a plugin require SPI version 0.1, 0.2 or 0.3)
         assertThat(MarkdownLinks.broken(moorage.root())).isEmpty();
     }
 

@@ -1,11 +1,11 @@
 package io.moorage.hosting.process;
 
-import io.moorage.hosting.SpiVersions;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;

@@ -1,9 +1,9 @@
 package io.moorage.master.plugins;
 
-import io.moorage.hosting.SpiVersions;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.process.SupervisedProcess;
 import java.io.IOException;
