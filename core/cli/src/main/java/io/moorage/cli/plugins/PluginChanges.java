@@ -1,5 +1,7 @@
 package io.moorage.cli.plugins;
 
+import java.util.regex.Pattern;
+import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.agent.daemon.plugins.RequestSpool.Action;
@@ -25,6 +27,7 @@ public final class PluginChanges {
     public static final String ROUTE = "/moorage/v1/plugins";
 
     private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
+    private static final Pattern FAILED_ACTION = Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
 
     private final Surroundings surroundings;
     private final Supplier<MasterClient> master;
@@ -92,7 +95,7 @@ public final class PluginChanges {
         if (!response.ok() && !response.unavailable()) {
             copied.undo();
         }
-        var plugin = response.orFail(failure, REMEDY).json();
+        var plugin = checked(response, failure, REMEDY);
         var paths = Json.elements(plugin.path("paths")).stream()
                 .map(JsonNode::asText)
                 .toList();
@@ -103,7 +106,19 @@ public final class PluginChanges {
                         plugin.path("sha256").asText()));
         print.accept("Framework: '%s'. HTTP paths: %s."
                 .formatted(plugin.path("framework").asText(), paths.isEmpty() ? "none" : String.join(", ", paths)));
+        printKinds(client, plugin.path("id").asText());
         return plugin;
+    }
+
+    /** A master of 0.1 has no such route, and its response names no kinds. */
+    private void printKinds(MasterClient client, String id) {
+        var kinds = Json.elements(client.get("/moorage/v1/workloads").json().path("kinds")).stream()
+                .filter(kind -> kind.path("plugin").asText().equals(id))
+                .map(kind -> kind.path("name").asText())
+                .toList();
+        if (!kinds.isEmpty()) {
+            print.accept("Workload kinds: %s.".formatted(String.join(", ", kinds)));
+        }
     }
 
     public ObjectNode remove(String id) throws InterruptedException {
@@ -174,12 +189,24 @@ public final class PluginChanges {
     }
 
     private static JsonNode checked(Answer response, String failure) {
-        return response.orFail(
-                        failure,
-                        response.notFound()
-                                ? "For an agent plugin, run this on the agent's host, as its user, with its --data DIR."
-                                : REMEDY)
-                .json();
+        return checked(
+                response,
+                failure,
+                response.notFound()
+                        ? "For an agent plugin, run this on the agent's host, as its user, with its --data DIR."
+                        : REMEDY);
+    }
+
+    /** The master's message starts with the failed action, which {@code failure} already names. */
+    private static JsonNode checked(Answer response, String failure, String remedy) {
+        try {
+            return response.orFail(failure, remedy).json();
+        } catch (FailedException e) {
+            var cause = FAILED_ACTION
+                    .matcher(e.why())
+                    .replaceFirst(match -> match.group(1).toUpperCase(Locale.ROOT));
+            throw new FailedException(e.exitCode(), e.what(), cause, e.remedy());
+        }
     }
 
     private void printProblems(Map<Path, AgentPluginStatus> done) {

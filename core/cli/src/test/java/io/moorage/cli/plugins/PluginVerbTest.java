@@ -1,5 +1,7 @@
 package io.moorage.cli.plugins;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.isolation.Isolator;
@@ -77,6 +79,30 @@ class PluginVerbTest {
                 .isEqualTo("mine 1.0 is running, SHA-256 abc.\nFramework: 'mine'. HTTP paths: /mine.\n");
         assertThat(data.resolve("plugins/mine.zip")).hasSameBinaryContentAs(zip);
         assertThat(master.bodies().getFirst()).contains("\"file\":\"mine.zip\"").containsPattern("\"[0-9a-f]{64}\"");
+    }
+
+    @Test
+    void shouldNameTheWorkloadKindsOfTheInstalledPlugin() {
+        master.answer("POST /moorage/v1/plugins", 200, RUNS);
+        master.answerNow("GET /moorage/v1/workloads", 200, """
+                {"kinds":[{"name":"app","plugin":"service"},{"name":"daemon","plugin":"mine"}]}""");
+
+        assertThat(install().output()).endsWith("HTTP paths: /mine.\nWorkload kinds: daemon.\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            install | POST /moorage/v1/plugins | Cannot install 'mine.zip': Cannot load plugin 'mine': It is broken.
+            install | POST /moorage/v1/plugins | Cannot install 'mine-0123abcd.zip': It is broken.
+            restart | POST /moorage/v1/plugins/mine/restart | Cannot restart plugin 'mine': Cannot load plugin 'mine': It is broken.
+            remove | DELETE /moorage/v1/plugins/mine | Cannot remove plugin 'mine': it is broken.
+            """)
+    void shouldNameTheFailedActionOnce(String action, String request, String message) {
+        master.answer(request, 409, "{\"message\":\"%s\"}".formatted(message));
+
+        var result = terminal.run("plugin", action, action.equals("install") ? zip.toString() : "mine", "--data", data.toString());
+
+        assertThat(result.errors()).containsOnlyOnce("Cannot").containsPattern("Why: +It is broken\\.\n");
     }
 
     @Test
