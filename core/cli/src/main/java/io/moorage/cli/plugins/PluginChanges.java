@@ -1,7 +1,5 @@
 package io.moorage.cli.plugins;
 
-import java.util.regex.Pattern;
-import java.util.Locale;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.agent.daemon.plugins.RequestSpool.Action;
@@ -17,17 +15,20 @@ import io.moorage.cli.text.Words;
 import io.moorage.hosting.SettingChanges;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Installs, restarts and removes a plugin on the master, on this host's agents, or on both. */
 public final class PluginChanges {
     public static final String ROUTE = "/moorage/v1/plugins";
 
     private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
-    private static final Pattern FAILED_ACTION = Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
+    private static final Pattern FAILED_ACTION =
+            Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
 
     private final Surroundings surroundings;
     private final Supplier<MasterClient> master;

@@ -1,7 +1,5 @@
 package io.moorage.cli.plugins;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.isolation.Isolator;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code moor plugin} does to files and says, against a recorded master. */
 class PluginVerbTest {
@@ -100,7 +100,8 @@ class PluginVerbTest {
     void shouldNameTheFailedActionOnce(String action, String request, String message) {
         master.answer(request, 409, "{\"message\":\"%s\"}".formatted(message));
 
-        var result = terminal.run("plugin", action, action.equals("install") ? zip.toString() : "mine", "--data", data.toString());
+        var result = terminal.run(
+                "plugin", action, action.equals("install") ? zip.toString() : "mine", "--data", data.toString());
 
         assertThat(result.errors()).containsOnlyOnce("Cannot").containsPattern("Why: +It is broken\\.\n");
     }
