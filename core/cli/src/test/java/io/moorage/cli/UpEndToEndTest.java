@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.workload.service.App;
-import io.moorage.cli.workload.service.Following;
+import io.moorage.cli.workload.service.AppFollower;
+import io.moorage.cli.workload.service.Services;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -211,8 +212,8 @@ class UpEndToEndTest {
                 events.next(Duration.ofSeconds(1));
             }
         }
-        try (var following = Following.of(master, "/sleeper", line -> {})) {
-            return following.until("/sleeper", Duration.ofSeconds(60));
+        try (var follower = new AppFollower(new Services(master), "/sleeper", Duration.ofSeconds(60), line -> {})) {
+            return follower.await();
         }
     }
 

@@ -44,4 +44,9 @@ public final class Json {
     public static List<JsonNode> elements(JsonNode array) {
         return array.isArray() ? array.valueStream().toList() : List.of();
     }
+
+    /** Returns the text of each element of an array. */
+    public static List<String> texts(JsonNode array) {
+        return elements(array).stream().map(JsonNode::asText).toList();
+    }
 }

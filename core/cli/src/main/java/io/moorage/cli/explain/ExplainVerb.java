@@ -14,14 +14,14 @@ import io.moorage.cli.explain.causes.PlacementPrinter;
 import io.moorage.cli.explain.causes.SecretWaits;
 import io.moorage.cli.explain.causes.WaitingWork;
 import io.moorage.cli.text.Words;
-import io.moorage.cli.workload.KindAdapter;
-import io.moorage.cli.workload.KindClient;
-import io.moorage.cli.workload.KindCommands;
-import io.moorage.cli.workload.WorkloadLookup;
-import io.moorage.cli.workload.WorkloadReport;
+import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.WorkloadReport;
+import io.moorage.cli.workload.service.Services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,13 +72,10 @@ public final class ExplainVerb extends AskingVerb {
     }
 
     private void explain(Offering offering, PlacementPrinter printer) {
-        var adapters = KindAdapter.all(this, offering.master());
-        var workloads = KindClient.search(
-                        offering.master(), id, adapters.keySet(), failed -> warn(failed.what() + " " + failed.why()))
-                .stream()
-                .filter(found -> kind.isEmpty()
-                        || meant(found.kind().plugin())
-                        || meant(found.kind().name()))
+        var resolver = new WorkloadResolver(offering.master());
+        Consumer<FailedException> warning = failed -> warn(failed.what() + " " + failed.why());
+        var workloads = resolver.reports(KindClient.all(offering.master(), warning), id, warning).stream()
+                .filter(found -> kind.isEmpty() || meant(found.client().plugin()) || meant(found.kind()))
                 .toList();
         List<WaitingWork> works =
                 Stream.of(FRAMEWORK, ROLE).anyMatch(this::meant) ? List.of() : offering.work(id, kind);
@@ -87,24 +84,22 @@ public final class ExplainVerb extends AskingVerb {
         // A plugin's framework often has the same name as its first workload.
         if (workloads.size() == 1
                 && works.stream()
-                        .allMatch(work ->
-                                work.plugin().equals(workloads.getFirst().kind().plugin()))) {
-            new KindCommands(this, workloads.getFirst()).explain(printer);
+                        .allMatch(work -> work.plugin()
+                                .equals(workloads.getFirst().client().plugin()))) {
+            workloads.getFirst().explain(this, printer);
             return;
         }
         requireOne(workloads, works, frameworks, role);
-        if (!works.isEmpty()
-                && Optional.ofNullable(adapters.get(works.getFirst().plugin()))
-                        .filter(KindAdapter::explains)
-                        .isEmpty()) {
+        // An app has a fuller explanation than its waiting work.
+        if (!works.isEmpty() && !works.getFirst().plugin().equals(Services.KIND)) {
             work(
                     printer,
                     works.getFirst(),
-                    adapters.containsKey(works.getFirst().plugin()));
+                    resolver.bundled(works.getFirst().plugin()).isPresent());
             return;
         }
         if (frameworks.isEmpty() && role.isEmpty()) {
-            new WorkloadLookup(this, offering.master()).find(id).explain(printer);
+            resolver.find(id).explain(this, printer);
             return;
         }
         var explained = role.or(() -> offering.framework(frameworks.getFirst(), agent));
@@ -135,7 +130,7 @@ public final class ExplainVerb extends AskingVerb {
             List<String> frameworks,
             Optional<OfferExplanation> role) {
         var meant = new ArrayList<String>();
-        workloads.forEach(workload -> meant.add(workload.reference()));
+        workloads.forEach(workload -> meant.add(workload.label()));
         works.forEach(work -> meant.add("%s (plugin %s)".formatted(id, work.plugin())));
         frameworks.forEach(framework -> meant.add("framework " + framework));
         role.ifPresent(explained -> meant.add("role " + id));

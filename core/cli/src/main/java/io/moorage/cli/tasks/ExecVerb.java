@@ -10,9 +10,11 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
-import io.moorage.cli.workload.WorkloadLookup;
+import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.workload.WorkloadResolver;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +34,7 @@ public final class ExecVerb extends AskingVerb {
     @Parameters(
             index = "0",
             paramLabel = "ID",
-            description = "ID of a task, an app (its first running task) or a cron job (its latest run)")
+            description = "ID or KIND:ID of a workload (its first running task; a cron job's latest), or a task ID")
     private String id = "";
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "program and arguments")
@@ -102,12 +104,17 @@ public final class ExecVerb extends AskingVerb {
     }
 
     private TaskKey task(MasterClient master) {
-        var target = new WorkloadLookup(this, master).find(id).execTarget(this::noTask);
+        var workload = new WorkloadResolver(master).find(id);
+        var running = workload.running();
+        var target = running.stream()
+                .min(Comparator.comparing(Sandbox::taskId))
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot run the command in '%s'.".formatted(id),
+                        "It has no running task.",
+                        "List running tasks with 'moor ps --tasks'."));
+        if (running.size() > 1) {
+            warn("'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));
+        }
         return new TaskKey(new FrameworkId(target.frameworkId()), new TaskId(target.taskId()));
-    }
-
-    private FailedException noTask(String cause) {
-        return FailedException.refused(
-                "Cannot run the command in '%s'.".formatted(id), cause, "List running tasks with 'moor ps --tasks'.");
     }
 }

@@ -9,7 +9,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
-import io.moorage.cli.workload.WorkloadCommands;
+import io.moorage.cli.workload.WorkloadResolver;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -60,7 +60,8 @@ public final class LogsVerb extends AskingVerb {
                     "The number of lines cannot be negative.",
                     "Example: --tail 100");
         }
-        List<Sandbox> sandboxes = WorkloadCommands.find(this, id).sandboxes();
+        List<Sandbox> sandboxes =
+                new WorkloadResolver(master()).find(id, report -> true).sandboxes();
         if (!follow || sandboxes.size() <= 1) {
             printInOrder(sandboxes);
             return ExitCode.OK;
@@ -115,10 +116,7 @@ public final class LogsVerb extends AskingVerb {
                 }
             }
         } catch (IOException over) {
-            throw FailedException.refused(
-                    "The log stream of '%s' was interrupted.".formatted(sandbox.taskId()),
-                    String.valueOf(over.getMessage()),
-                    "Retry the command.");
+            throw sandbox.interrupted(over);
         }
     }
 

@@ -6,6 +6,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.kind.Workload;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,11 +28,11 @@ public final class DescribeVerb extends AskingVerb {
     @Override
     protected ExitCode run() {
         var master = master();
-        var lookup = new WorkloadLookup(this, master);
+        var resolver = new WorkloadResolver(master);
         var agents = new Agents(master);
-        Optional<WorkloadCommands> workload;
+        Optional<Workload> workload;
         try {
-            workload = lookup.findIfPresent(id);
+            workload = resolver.findIfPresent(id, report -> true);
         } catch (FailedException failed) {
             // A full agent ID is unambiguous even while a plugin cannot list its workloads.
             if (!agents.matching(id).contains(id)) {
@@ -40,9 +41,9 @@ public final class DescribeVerb extends AskingVerb {
             workload = Optional.empty();
         }
         if (workload.isPresent()) {
-            workload.get().describe();
+            workload.get().describe(this);
         } else if (agents.matching(id).isEmpty()) {
-            var unknown = lookup.unknown(id);
+            var unknown = resolver.unknown(id);
             throw FailedException.refused(
                     unknown.what(), unknown.why(), unknown.remedy() + " List agents with 'moor agents'.");
         } else {

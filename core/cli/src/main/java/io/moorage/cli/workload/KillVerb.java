@@ -6,9 +6,11 @@ import io.moorage.cli.command.AskingVerb;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "kill", description = "Kill a task, or all tasks of an app or cron job; apps replace killed tasks.")
+@Command(
+        name = "kill",
+        description = "Kill a task, or all tasks of an app, pod or cron job; apps and pods replace killed tasks.")
 public final class KillVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "ID of an app, one of its tasks, or a cron job")
+    @Parameters(paramLabel = "ID", description = "ID or KIND:ID of a workload, or the ID of an app's task")
     private String id = "";
 
     public KillVerb(Surroundings surroundings) {
@@ -17,7 +19,7 @@ public final class KillVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        WorkloadCommands.find(this, id).kill();
+        new WorkloadResolver(master()).find(id).kill(this);
         return ExitCode.OK;
     }
 }

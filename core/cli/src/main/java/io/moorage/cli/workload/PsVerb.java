@@ -1,8 +1,8 @@
 package io.moorage.cli.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
@@ -10,12 +10,16 @@ import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.cli.workload.service.Services;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,98 +50,56 @@ public final class PsVerb extends AskingVerb {
         var master = master();
         if (kind.isPresent()) {
             var workloads = KindClient.named(master, kind.get()).list();
-            return print(List.of(listing(workloads)), "No workloads of this kind exist.");
+            Listing.print(this, List.of(WorkloadReport.listing(workloads)), "No workloads of this kind exist.");
+        } else if (tasks) {
+            tasks(master);
+        } else {
+            all(master);
         }
-        return tasks ? tasks(new Services(master)) : all(master);
+        return ExitCode.OK;
     }
 
-    private ExitCode all(MasterClient master) {
-        var adapters = KindAdapter.all(this, master);
+    private void all(MasterClient master) {
+        var resolver = new WorkloadResolver(master);
         Consumer<FailedException> warning = failed -> warn(failed.what() + " " + failed.why());
-        var workloads = KindClient.all(master).stream()
-                .filter(client -> !adapters.containsKey(client.name()))
-                .flatMap(client -> KindAdapter.orEmpty(client::list, warning).stream())
-                .toList();
+        var reports = resolver.listReports(KindClient.all(master, loading -> {}), warning);
         // The caller may have access to nothing but a plugin's kind.
         Consumer<FailedException> onFailure = failed -> {
-            if (workloads.isEmpty()) {
+            if (reports.isEmpty()) {
                 throw failed;
             }
             warning.accept(failed);
         };
-        var sections = adapters.values().stream().flatMap(adapter -> adapter.list(onFailure).stream());
-        print(
-                Stream.concat(sections, Stream.of(listing(workloads))).toList(),
-                "Nothing is running. Start a service or batch job with 'moor run FILE'.");
+        var listings = new ArrayList<Listing>();
+        for (var bundled : resolver.bundled()) {
+            listings.add(bundled.list(now(), onFailure));
+        }
+        listings.add(WorkloadReport.listing(reports));
+        Listing.print(this, listings, "Nothing is running. Start a service or batch job with 'moor run FILE'.");
         var reasons = json() ? List.<String>of() : Causes.ofWorkloads(master, "", REASONS_MAX);
         if (!reasons.isEmpty()) {
-            say("\nNot ready:");
-            reasons.forEach(line -> say("  " + line));
+            say("\nNot ready:\n  " + String.join("\n  ", reasons));
         }
-        return ExitCode.OK;
     }
 
-    private static KindAdapter.Listing listing(List<WorkloadReport> workloads) {
-        return new KindAdapter.Listing(
-                "workloads", workloads.stream().map(WorkloadReport::json).toList(), WorkloadReport.table(workloads));
-    }
-
-    private ExitCode print(List<KindAdapter.Listing> sections, String ifEmpty) {
-        var json = Json.object();
-        sections.forEach(section -> json.putArray(section.field()).addAll(section.rows()));
-        answer(json);
-        var tables = sections.stream()
-                .filter(section -> !section.rows().isEmpty())
-                .map(section -> section.table().toString())
-                .collect(Collectors.joining("\n"));
-        say((Object) (tables.isEmpty() ? ifEmpty + "\n" : tables));
-        return ExitCode.OK;
-    }
-
-    private ExitCode tasks(Services services) {
-        var list = services.tasks();
-        var known = list.stream().map(Task::id).collect(Collectors.toSet());
-        var others = PlacedTask.live(services.master()).stream()
-                .filter(task -> !known.contains(task.id()))
-                .toList();
-        var json = Json.object();
-        var array = json.putArray("tasks");
-        list.forEach(task -> array.add(task.json()));
-        var otherArray = json.putArray("otherTasks");
-        others.forEach(task -> otherArray.add(task.json()));
-        answer(json);
-        if (list.isEmpty() && others.isEmpty()) {
-            say("No tasks are running.");
+    private void tasks(MasterClient master) {
+        var ofApps = new Services(master).tasks();
+        var appTable = new Table("TASK", "APP", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
+        for (var task : ofApps) {
+            var started = ago(task.json().path("startedAt"));
+            appTable.row(task.name(), task.appId(), task.state(), task.health(), task.host(), task.ports(), started);
         }
-        if (!list.isEmpty()) {
-            say((Object) table(list));
+        var known = ofApps.stream().map(Task::id).collect(Collectors.toSet());
+        var others = new ArrayList<JsonNode>();
+        var otherTable = new Table("TASK", "FRAMEWORK", "STATE", "HOST", "SINCE", "EXECUTOR");
+        for (var task : PlacedTask.live(master)) {
+            if (!known.contains(task.id())) {
+                others.add(task.json());
+                var since = Words.relative(task.at(), now());
+                otherTable.row(task.id(), task.framework(), task.state(), task.host(), since, task.executorId());
+            }
         }
-        if (!others.isEmpty()) {
-            var table = new Table("TASK", "FRAMEWORK", "STATE", "HOST", "SINCE", "EXECUTOR");
-            others.forEach(task -> table.row(
-                    task.id(),
-                    task.framework(),
-                    task.state(),
-                    task.host(),
-                    ago(task.json().path("at")),
-                    task.executorId().isEmpty() ? "-" : task.executorId()));
-            say((Object) ((list.isEmpty() ? "" : "\n") + table));
-        }
-        return ExitCode.OK;
-    }
-
-    private Table table(List<Task> list) {
-        var table = new Table("TASK", "APP", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
-        for (Task task : list) {
-            table.row(
-                    task.name(),
-                    task.appId(),
-                    task.state(),
-                    task.health(),
-                    task.host(),
-                    task.ports(),
-                    ago(task.json().path("startedAt")));
-        }
-        return table;
+        var apps = new Listing("tasks", ofApps.stream().map(Task::json).toList(), appTable);
+        Listing.print(this, List.of(apps, new Listing("otherTasks", others, otherTable)), "No tasks are running.");
     }
 }

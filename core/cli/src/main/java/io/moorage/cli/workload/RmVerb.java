@@ -25,18 +25,14 @@ public final class RmVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var lookup = new WorkloadLookup(this, master());
-        var found = lookup.findIfPresent(id);
+        var resolver = new WorkloadResolver(master());
+        var found = resolver.findIfPresent(id, report -> true);
         var volumes = new VolumeCommands(this, master());
         if (found.isEmpty() && purge && volumes.hasKept(id)) {
             volumes.destroy(id);
             return ExitCode.OK;
         }
-        var workload = found.orElseThrow(() -> lookup.unknown(id));
-        workload.remove(purge);
-        if (!detach) {
-            workload.awaitRemoval();
-        }
+        found.orElseThrow(() -> resolver.unknown(id)).remove(this, purge, detach);
         return ExitCode.OK;
     }
 }

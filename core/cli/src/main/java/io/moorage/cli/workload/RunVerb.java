@@ -10,6 +10,11 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.KindRun;
+import io.moorage.cli.workload.kind.RunRequest;
+import io.moorage.cli.workload.kind.Submission;
+import io.moorage.cli.workload.service.JointDeployment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,23 +41,14 @@ public final class RunVerb extends AskingVerb {
     @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, or - for standard input")
     private String file = "";
 
-    @Option(names = "--detach", description = "submit and return without waiting")
-    private boolean detach;
+    @Mixin
+    private ChangeOptions options = new ChangeOptions();
 
     @Option(names = "--dry-run", description = "validate, preview the changes and check for capacity; apply nothing")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "override a deployment in progress")
-    private boolean force;
-
     @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
     private boolean replace;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
-    private int timeoutSeconds = 60;
 
     @Option(
             names = "--watch",
@@ -66,7 +63,8 @@ public final class RunVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, this::warn));
-        if (force && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
+        if (options.force()
+                && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
             throw FailedException.usage(
                     "Cannot use '--force' with '%s'.".formatted(file),
                     "The file defines a batch job, and batch jobs have no deployments.",
@@ -80,7 +78,7 @@ public final class RunVerb extends AskingVerb {
                         : Json.object().arrayNode().addAll(results));
         if (dryRun && definitions.stream().anyMatch(definition -> definition.kind() != Definition.Kind.BATCH)) {
             say("To apply: moor run %s%s%s%s"
-                    .formatted(file, replace ? " --replace" : "", force ? " --force" : "", sameMaster()));
+                    .formatted(file, replace ? " --replace" : "", options.force() ? " --force" : "", sameMaster()));
         }
         return submissions.stream().anyMatch(Submission::neverFits) ? ExitCode.REFUSED : ExitCode.OK;
     }
@@ -101,21 +99,21 @@ public final class RunVerb extends AskingVerb {
 
     private List<Submission> submissions(List<Definition> definitions) {
         var master = master();
-        var options = new Submission.Options(detach, force, replace, Duration.ofSeconds(timeoutSeconds), watchTime());
+        var watchTime = watchTime();
         var byKind = definitions.stream()
                 .collect(Collectors.groupingBy(
                         Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
-        var adapters = KindAdapter.all(this, master);
+        var resolver = new WorkloadResolver(master);
         var submissions = new ArrayList<Submission>();
         for (var definition : definitions) {
             var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
-            var adapter = adapters.get(definition.kindName());
-            submissions.add(
-                    adapter == null || definition.namesKind()
-                            ? new KindRun(this, master, definition, options, siblings.keySet())
-                            : adapter.submission(definition, options, siblings));
+            var request = new RunRequest(this, definition, siblings, options, replace, watchTime);
+            submissions.add(resolver.bundled(definition.kindName())
+                    .filter(kind -> !definition.namesKind())
+                    .map(kind -> kind.submission(request))
+                    .orElseGet(() -> new KindRun(master, request)));
         }
-        return JointDeployment.combine(master, options, submissions);
+        return JointDeployment.combine(master, submissions);
     }
 
     private Duration watchTime() {

@@ -4,6 +4,8 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "scale", description = "Set the number of instances of an app, or of one component of a workload.")
 public final class ScaleVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "ID", description = "workload ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "workload ID, or KIND:ID")
     private String id = "";
 
     @Parameters(index = "1", paramLabel = "[COMPONENT=]N", description = "number of instances, such as 3 or worker=3")
@@ -43,7 +45,7 @@ public final class ScaleVerb extends AskingVerb {
                     "The instance count cannot be negative.",
                     "Specify 0 or more.");
         }
-        WorkloadCommands.find(this, id).scale(component, instances, options);
+        new WorkloadResolver(master()).find(id, WorkloadReport::scalable).scale(this, component, instances, options);
         return ExitCode.OK;
     }
 }

@@ -73,8 +73,10 @@ public record PlacedTask(
     }
 
     /** Of a framework that keeps a record of its own. */
-    public static PlacedTask ended(String id, String frameworkId, String agentId, String state) {
-        return new PlacedTask(id, frameworkId, frameworkId, agentId, "", state, "", "");
+    public static PlacedTask ended(Sandbox sandbox, String state) {
+        var framework = sandbox.frameworkId();
+        return new PlacedTask(
+                sandbox.taskId(), framework, framework, sandbox.agentId().orElse(""), "", state, "", "");
     }
 
     public ObjectNode json() {

@@ -1,5 +1,6 @@
 package io.moorage.cli.tasks.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import java.io.IOException;
@@ -18,8 +19,23 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
     /** Of an answer that is shown as its last lines, so much is looked at. */
     private static final long TAIL_BYTES_MAX = 16 * 1024;
 
+    private static final int ERROR_LINES_MAX = 10;
+
     private static final String REMEDY =
             "Sandboxes are deleted some time after their tasks finish. List running tasks with 'moor ps --tasks'.";
+
+    public Sandbox(MasterClient master, String frameworkId, String taskId, String agentId) {
+        this(master, frameworkId, taskId, Optional.of(agentId));
+    }
+
+    /** Returns the sandbox of a framework's record with a {@code taskId} and an {@code agentId}. */
+    public static Sandbox of(MasterClient master, String frameworkId, JsonNode run) {
+        return new Sandbox(
+                master,
+                frameworkId,
+                run.path("taskId").asText(),
+                run.optional("agentId").map(JsonNode::asText));
+    }
 
     /** Streams a file from an offset to its current end or, when following, until the task terminates. */
     public InputStream open(String file, long offset, boolean follow) {
@@ -33,25 +49,36 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
                 master.filePart(path(file, offset) + "&length=" + length, offset, failure(file), REMEDY);
     }
 
-    public void copy(String file, OutputStream out) throws IOException {
-        file(file).from(0).transferTo(out);
+    public void copy(String file, OutputStream out) {
+        try {
+            file(file).from(0).transferTo(out);
+        } catch (IOException e) {
+            throw interrupted(e);
+        }
+    }
+
+    public FailedException interrupted(IOException cause) {
+        return FailedException.refused(
+                "The log stream of '%s' was interrupted.".formatted(taskId),
+                String.valueOf(cause.getMessage()),
+                "Retry the command.");
     }
 
     private String failure(String file) {
         return "Cannot read %s of task '%s'.".formatted(file, taskId);
     }
 
-    /** The last lines; empty if they cannot be had. */
-    public List<String> tail(String file, int lines) {
+    /** Returns the last lines of stderr, or none if it cannot be read. */
+    public List<String> errorLines() {
         try {
-            long size = master.header(path(file, 0) + "&length=1", "x-moor-size")
+            long size = master.header(path("stderr", 0) + "&length=1", "x-moor-size")
                     .map(Long::parseLong)
                     .orElse(0L);
-            try (var in = open(file, Math.max(0, size - TAIL_BYTES_MAX), false)) {
+            try (var in = open("stderr", Math.max(0, size - TAIL_BYTES_MAX), false)) {
                 List<String> all = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
                         .toList();
-                return all.subList(Math.max(0, all.size() - lines), all.size());
+                return all.subList(Math.max(0, all.size() - ERROR_LINES_MAX), all.size());
             }
         } catch (FailedException | IOException | NumberFormatException gone) {
             return List.of();

@@ -1,4 +1,4 @@
-/** The client of the batch framework. */
+/** Batch jobs and workflows: their routes, formats and {@code moor batch}. */
 @NullMarked
 package io.moorage.cli.workload.batch;
 

@@ -1,4 +1,4 @@
-/** The client of the cron framework. */
+/** Cron jobs: their routes, formats and {@code moor jobs}. */
 @NullMarked
 package io.moorage.cli.workload.cron;
 

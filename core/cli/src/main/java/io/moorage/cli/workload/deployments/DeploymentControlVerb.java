@@ -1,35 +1,31 @@
 package io.moorage.cli.workload.deployments;
 
-import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.workload.service.App;
-import io.moorage.cli.workload.service.Services;
+import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Command;
 
-/** A command that controls an app's open deployment, and then follows it. */
+/** A command that controls the open deployment of an app or pod, and then follows it. */
 public abstract class DeploymentControlVerb extends ChangingVerb {
-    private final String command;
+
     private final String pastTense;
 
     DeploymentControlVerb(Surroundings surroundings, String command, String pastTense) {
-        super(surroundings);
-        this.command = command;
+        super(surroundings, command);
+
         this.pastTense = pastTense;
     }
 
     @Override
-    String verb() {
-        return command;
-    }
-
-    @Override
-    Answer change(Services services, App app, boolean force) {
-        return services.control(app, command, force);
-    }
-
-    @Override
-    String done(App before) {
-        return "%s the deployment of %s.".formatted(pastTense, before.id());
+    String change(Deployable workload, boolean force) {
+        var open = workload.services()
+                .deployment(workload.id())
+                .orElseThrow(() -> FailedException.refused(
+                        workload.cannot(command),
+                        "It has no deployment in progress.",
+                        "List the deployments with 'moor deployments'."));
+        workload.check(command, workload.services().control(open, command, force));
+        return "%s the deployment of %s.".formatted(pastTense, workload.id());
     }
 
     @Command(name = "promote", description = "Accept an app's canaries and replace its other instances.")

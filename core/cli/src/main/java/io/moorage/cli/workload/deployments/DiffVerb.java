@@ -4,19 +4,18 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
-import io.moorage.cli.workload.WorkloadLookup;
-import io.moorage.cli.workload.service.FieldDiff;
+import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.service.History;
-import io.moorage.cli.workload.service.Services;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "diff",
-        description = "Compare two versions of an app.",
+        description = "Compare two versions of an app or pod.",
         footer = {"", "To compare a file with the running app, use 'moor run FILE --dry-run'."})
 public final class DiffVerb extends AskingVerb {
-    @Parameters(index = "0", paramLabel = "ID", description = "app ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "ID of an app or pod, or KIND:ID")
     private String id = "";
 
     @Parameters(
@@ -35,24 +34,15 @@ public final class DiffVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        var services = new Services(master());
-        var history = History.read(
-                services,
-                new WorkloadLookup(this, services.master())
-                        .find(id)
-                        .app("compare versions of")
-                        .id());
+        var history = History.read(new WorkloadResolver(master()).findDeployable(id, "diff"));
         var before = history.find(from);
         var after = history.find(to);
         var diff = History.diff(before, after);
         var json = Json.object()
                 .put("from", before.path("version").asText())
                 .put("to", after.path("version").asText());
-        json.putArray("changes").addAll(diff.stream().map(FieldDiff.Entry::json).toList());
-        answer(json);
-        say("%s -> %s%s"
-                .formatted(json.get("from").asText(), json.get("to").asText(), diff.isEmpty() ? ": no changes." : ""));
-        diff.forEach(entry -> say(entry.line()));
+        var heading = json.get("from").asText() + " -> " + json.get("to").asText();
+        answer(FieldDiff.print(this, heading + (diff.isEmpty() ? ": no changes." : ""), diff, json));
         return ExitCode.OK;
     }
 }

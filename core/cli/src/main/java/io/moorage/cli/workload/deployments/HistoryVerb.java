@@ -4,10 +4,9 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
-import io.moorage.cli.workload.WorkloadLookup;
-import io.moorage.cli.workload.service.FieldDiff;
+import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.service.History;
-import io.moorage.cli.workload.service.Services;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Parameters;
 public final class HistoryVerb extends AskingVerb {
     private static final int FIELDS_MAX = 5;
 
-    @Parameters(index = "0", paramLabel = "ID", description = "app ID")
+    @Parameters(index = "0", paramLabel = "ID", description = "ID of an app or pod, or KIND:ID")
     private String id = "";
 
     public HistoryVerb(Surroundings surroundings) {
@@ -26,13 +25,7 @@ public final class HistoryVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        var services = new Services(master());
-        var history = History.read(
-                services,
-                new WorkloadLookup(this, services.master())
-                        .find(id)
-                        .app("show the history of")
-                        .id());
+        var history = History.read(new WorkloadResolver(master()).findDeployable(id, "history"));
         answer(history.json());
         var table = new Table("#", "VERSION", "OUTCOME", "INSTANCES", "CHANGED");
         var versions = history.versions();
@@ -42,7 +35,8 @@ public final class HistoryVerb extends AskingVerb {
                     Integer.toString(i),
                     version.path("version").asText(),
                     version.path("outcome").asText(),
-                    version.at("/definition/instances").asText(),
+                    version.at("/definition/instances")
+                            .asText(version.at("/definition/scaling/instances").asText()),
                     i + 1 < versions.size() ? changes(History.diff(versions.get(i + 1), version)) : "");
         }
         say(table);

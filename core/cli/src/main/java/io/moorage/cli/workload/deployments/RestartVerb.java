@@ -1,29 +1,18 @@
 package io.moorage.cli.workload.deployments;
 
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.workload.service.App;
-import io.moorage.cli.workload.service.Services;
+import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Command;
 
-@Command(name = "restart", description = "Replace all instances of an app, following its upgrade strategy.")
+@Command(name = "restart", description = "Replace all instances of an app or pod, following its upgrade strategy.")
 public final class RestartVerb extends ChangingVerb {
     public RestartVerb(Surroundings surroundings) {
-        super(surroundings);
+        super(surroundings, "restart");
     }
 
     @Override
-    String verb() {
-        return "restart";
-    }
-
-    @Override
-    Answer change(Services services, App app, boolean force) {
-        return services.restart(app.id(), force);
-    }
-
-    @Override
-    String done(App before) {
-        return "Restarting %s.".formatted(before.id());
+    String change(Deployable workload, boolean force) {
+        workload.check(command, workload.restart(force));
+        return "Restarting %s.".formatted(workload.id());
     }
 }

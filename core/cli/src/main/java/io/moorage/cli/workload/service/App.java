@@ -3,6 +3,7 @@ package io.moorage.cli.workload.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.text.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,14 +31,6 @@ public record App(JsonNode json) {
 
     public int unhealthy() {
         return json.path("tasksUnhealthy").asInt();
-    }
-
-    public double cpus() {
-        return json.path("cpus").asDouble();
-    }
-
-    public double memMib() {
-        return json.path("mem").asDouble();
     }
 
     public boolean checked() {
@@ -88,11 +81,11 @@ public record App(JsonNode json) {
 
     /** Returns the outcome to print after following a deployment that is waiting for the user. */
     public Optional<String> onHold() {
-        return explanation()
-                .deployment()
-                .flatMap(open -> open.awaitedCommand()
-                        .map(command -> "%s is %s. Continue with 'moor %s %s', or undo with 'moor rollback %s'."
-                                .formatted(id(), open.summary(), command, id(), id())));
+        return explanation().deployment().flatMap(open -> open.onHold(id()));
+    }
+
+    String runningLine() {
+        return "%s is running: %d of %s".formatted(id(), running(), Words.count(instances(), "instance"));
     }
 
     /** Returns whether the app's own part of a deployment is done, while other apps keep the deployment open. */

@@ -75,9 +75,7 @@ public record Explanation(JsonNode json) {
     }
 
     public List<String> sentences() {
-        return Json.elements(json.path("sentences")).stream()
-                .map(JsonNode::asText)
-                .toList();
+        return Json.texts(json.path("sentences"));
     }
 
     /** Returns the sentences without those on exits and checks if the causes, which may be newer, report them. */
@@ -99,13 +97,11 @@ public record Explanation(JsonNode json) {
     }
 
     public List<String> failingChecks() {
-        return json.path("failingChecks").valueStream().map(JsonNode::asText).toList();
+        return Json.texts(json.path("failingChecks"));
     }
 
     public boolean outdated(Task task) {
-        return json.path("outdatedTasks")
-                .valueStream()
-                .anyMatch(id -> id.asText().equals(task.id()));
+        return Json.texts(json.path("outdatedTasks")).contains(task.id());
     }
 
     /** Returns how long the youngest instance has been working. An older master does not report it. */

@@ -3,13 +3,16 @@ package io.moorage.cli.workload.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.kind.FieldDiff;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The stored versions of an app, the newest first. */
+/** The stored versions of an app or pod, the newest first. */
 public record History(JsonNode json) {
-    public static History read(Services services, String id) {
-        return new History(services.history(id)
+    public static History read(Deployable workload) {
+        var id = workload.id();
+        return new History(workload.services()
+                .history(id)
                 .orFail("Cannot read the history of '%s'.".formatted(id), "List the apps with 'moor ps'.")
                 .json());
     }

@@ -6,54 +6,89 @@ import io.moorage.cli.client.DryRun;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.kind.BundledKind;
+import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.RunRequest;
+import io.moorage.cli.workload.kind.Submission;
+import io.moorage.cli.workload.kind.Workload;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** The service framework's routes. */
-public final class Services {
+/** The kind {@code service}: the service framework's routes, and the table of apps. */
+public record Services(MasterClient master) implements BundledKind {
     /** The workload kind of apps, which is also the ID of their plugin. */
     public static final String KIND = "service";
 
     private static final String APPS = "/v2/apps";
-    private static final String EMBED = "embed=moorage.explain";
+    private static final String EMBED = "?embed=moorage.explain";
+    private static final String REMEDY = "Run 'moor doctor' to diagnose the problem.";
 
-    private final MasterClient master;
-
-    public Services(MasterClient master) {
-        this.master = master;
+    @Override
+    public String name() {
+        return KIND;
     }
 
-    public MasterClient master() {
-        return master;
+    @Override
+    public Listing list(Instant now, Consumer<FailedException> failed) {
+        var apps = Listing.orEmpty(this::apps, failed);
+        var table = new Table("APP", "STATE", "RUNNING", "HEALTH", "CPUS", "MEMORY", "CHANGED");
+        for (App app : apps) {
+            table.row(
+                    app.id(),
+                    app.state(),
+                    "%d/%d".formatted(app.running(), app.instances()),
+                    app.checked() ? "%d/%d".formatted(app.healthy(), app.instances()) : "-",
+                    Words.number(app.json().path("cpus").asDouble()),
+                    Words.mebibytes(app.json().path("mem").asDouble()),
+                    Words.relative(app.version(), now));
+        }
+        return new Listing("apps", apps.stream().map(App::json).toList(), table);
     }
 
-    /** Whether the master has a service framework. */
-    public boolean present() {
-        return !master.get("/v2/info").notFound();
+    @Override
+    public List<Workload> search(String id) {
+        if (master.get("/v2/info").notFound()) {
+            return List.of();
+        }
+        var suffix = id.startsWith("/") ? id : "/" + id;
+        return Stream.<Workload>concat(
+                        apps().stream().filter(app -> app.id().endsWith(suffix)).map(app -> new AppWorkload(this, app)),
+                        tasks().stream().filter(task -> task.isMeantBy(id)).map(task -> new AppTask(this, task)))
+                .toList();
     }
 
-    /** Returns false if the master has no service framework, or the caller may not use it. */
-    public boolean accessible() {
-        var info = master.get("/v2/info");
-        return !info.notFound() && info.status() != HttpURLConnection.HTTP_FORBIDDEN;
+    @Override
+    public Submission submission(RunRequest request) {
+        return new ServiceRun(this, request);
+    }
+
+    /** Returns whether the caller may not use the service framework. */
+    public boolean forbidden() {
+        return master.get("/v2/info").status() == HttpURLConnection.HTTP_FORBIDDEN;
     }
 
     public List<App> apps() {
-        Answer answer = master.get(APPS + "?" + EMBED);
+        Answer answer = master.get(APPS + EMBED);
         if (answer.notFound()) {
             throw FailedException.refused(
                     "The master at %s cannot run services.".formatted(master.address()),
                     "The service framework is not running: /v2 is unavailable.",
                     "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
         }
-        answer.orFail("Cannot list the apps.", "Run 'moor doctor' to diagnose the problem.");
+        answer.orFail("Cannot list the apps.", REMEDY);
         return Json.elements(answer.json().path("apps")).stream().map(App::new).toList();
     }
 
-    public Optional<App> app(String id) {
-        Answer answer = master.get(MasterClient.path(APPS, id) + "?" + EMBED);
+    Optional<App> app(String id) {
+        Answer answer = master.get(path(id) + EMBED);
         if (answer.notFound()) {
             return Optional.empty();
         }
@@ -62,37 +97,29 @@ public final class Services {
     }
 
     public List<Task> tasks() {
-        Answer answer =
-                master.get("/v2/tasks").orFail("Cannot list the tasks.", "Run 'moor doctor' to diagnose the problem.");
-        return Json.elements(answer.json().path("tasks")).stream()
-                .map(Task::new)
-                .toList();
+        var json =
+                master.get("/v2/tasks").orFail("Cannot list the tasks.", REMEDY).json();
+        return Json.elements(json.path("tasks")).stream().map(Task::new).toList();
     }
 
-    public Answer create(JsonNode app) {
-        return master.post(APPS, Optional.of(app));
+    public JsonNode deployments() {
+        return master.get("/v2/deployments?embed=moorage.progress")
+                .orFail("Cannot list the deployments.", REMEDY)
+                .json();
     }
 
-    public Answer update(String id, JsonNode fields, boolean force) {
-        return master.put(MasterClient.path(APPS, id) + force(force), fields);
+    /** Returns the part of an app or pod in its open deployment. */
+    public Optional<AppDeployment> deployment(String id) {
+        return deployments()
+                .valueStream()
+                .flatMap(deployment -> AppDeployment.parts(deployment).stream())
+                .filter(part -> part.json().path("app").asText().equals(id))
+                .findFirst();
     }
 
-    /** Replaces the whole definition, so that omitted fields return to their defaults. */
-    public Answer replace(String id, JsonNode app, boolean force) {
-        return master.put(MasterClient.path(APPS, id) + "?partialUpdate=false&force=" + force, app);
-    }
-
-    /** Validates an app without storing it. Returns empty if the master is too old to do so. */
-    public Optional<Answer> dryRun(JsonNode app, boolean replace, boolean force) {
-        return DryRun.request(master, "/v2/dry-run?partialUpdate=%b&force=%b".formatted(!replace, force), app);
-    }
-
-    public Answer restart(String id, boolean force) {
-        return master.post(MasterClient.path(APPS, id, "restart") + force(force), Optional.empty());
-    }
-
-    public Answer history(String id) {
-        return master.get(MasterClient.path("/v2/history", id));
+    /** Pauses, resumes or promotes a deployment. */
+    public Answer control(AppDeployment open, String command, boolean force) {
+        return master.post(MasterClient.path("/v2/deployments", open.id(), command) + force(force), Optional.empty());
     }
 
     public Answer rollBack(String id, String version) {
@@ -100,37 +127,53 @@ public final class Services {
                 MasterClient.path("/v2/rollback", id) + "?version=" + MasterClient.query(version), Optional.empty());
     }
 
-    /** Pauses, resumes or promotes the app's open deployment. */
-    public Answer control(App app, String command, boolean force) {
-        var open = app.explanation()
-                .deployment()
-                .orElseThrow(() -> FailedException.refused(
-                        "Cannot %s '%s'.".formatted(command, app.id()),
-                        "The app has no deployment in progress.",
-                        "List the deployments with 'moor deployments'."));
-        return master.post(MasterClient.path("/v2/deployments", open.id(), command) + force(force), Optional.empty());
+    Answer history(String id) {
+        return master.get(MasterClient.path("/v2/history", id));
     }
 
-    public Answer remove(String id, boolean wipe) {
-        return master.delete(MasterClient.path(APPS, id) + (wipe ? "?wipe=true" : ""));
+    Answer create(JsonNode app) {
+        return master.post(APPS, Optional.of(app));
     }
 
-    public Answer killAll(String id) {
-        return master.delete(MasterClient.path(APPS, id, "tasks"));
+    Answer update(String id, JsonNode fields, boolean force) {
+        return master.put(path(id) + force(force), fields);
     }
 
-    public Answer kill(Task task) {
-        return master.delete(MasterClient.path(APPS, task.appId(), "tasks", task.id()));
+    /** Replaces the whole definition, so that omitted fields return to their defaults. */
+    Answer replace(String id, JsonNode app, boolean force) {
+        return master.put(path(id) + "?partialUpdate=false&force=" + force, app);
     }
 
-    /** Of the service framework, as the master knows it. */
-    public String frameworkId() {
-        Answer info = master.get("/v2/info")
-                .orFail("Cannot query the service framework.", "Run 'moor doctor' to diagnose the problem.");
+    /** Validates an app without storing it. Returns empty if the master is too old to do so. */
+    Optional<Answer> dryRun(JsonNode app, boolean replace, boolean force) {
+        return DryRun.request(master, "/v2/dry-run?partialUpdate=%b&force=%b".formatted(!replace, force), app);
+    }
+
+    List<Sandbox> sandboxes(List<Task> live) {
+        var frameworkId = frameworkId();
+        return live.stream()
+                .map(task -> new Sandbox(master, frameworkId, task.id(), Optional.empty()))
+                .toList();
+    }
+
+    Sandbox sandbox(Explanation.Exit exit) {
+        return new Sandbox(master, frameworkId(), exit.taskId(), exit.agentId());
+    }
+
+    private String frameworkId() {
+        var info = master.get("/v2/info").orFail("Cannot query the service framework.", REMEDY);
         return info.json().path("frameworkId").asText("");
     }
 
-    private static String force(boolean force) {
+    static String conflictRemedy(String id) {
+        return "Wait for the current deployment ('moor describe %s'), or override it with --force.".formatted(id);
+    }
+
+    static String path(String id) {
+        return MasterClient.path(APPS, id);
+    }
+
+    static String force(boolean force) {
         return force ? "?force=true" : "";
     }
 }

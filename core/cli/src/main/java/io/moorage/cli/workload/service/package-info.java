@@ -1,4 +1,4 @@
-/** The client of the services framework. */
+/** Apps and pods: their routes, formats and deployments. */
 @NullMarked
 package io.moorage.cli.workload.service;
 

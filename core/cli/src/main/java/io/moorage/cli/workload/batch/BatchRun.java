@@ -1,0 +1,132 @@
+package io.moorage.cli.workload.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.cli.workload.kind.RunRequest;
+import io.moorage.cli.workload.kind.Submission;
+import java.util.Optional;
+
+/** Submits a batch job or workflow for {@code moor run}. */
+final class BatchRun implements Submission {
+    private final BatchJobs jobs;
+    private final RunRequest request;
+    private final Verb verb;
+    private final Definition definition;
+    private Optional<String> never = Optional.empty();
+    private BatchJob job;
+
+    BatchRun(BatchJobs jobs, RunRequest request) {
+        this.jobs = jobs;
+        this.request = request;
+        verb = request.verb();
+        definition = request.definition();
+        job = new BatchJob(jobs, Json.object());
+    }
+
+    @Override
+    public void validate() {
+        var json = definition.json().deepCopy();
+        if (json.path("after") instanceof ArrayNode after) {
+            // These jobs do not exist yet, but will when this one is submitted.
+            after.removeIf(id ->
+                    request.siblings().containsKey(id.asText()) && !id.asText().equals(definition.id()));
+        }
+        send(json, true);
+    }
+
+    @Override
+    public JsonNode preview() {
+        validate();
+        never = job.neverFits();
+        var json = Json.object()
+                .put("id", job.id())
+                .put("tasks", job.count("tasks"))
+                .put("fits", never.isEmpty());
+        never.ifPresent(why -> json.put("whyNot", why));
+        verb.say("+ " + job.id());
+        verb.say(
+                job.steps().isEmpty()
+                        ? "Would run %s, at most %d at a time."
+                                .formatted(
+                                        tasks(),
+                                        job.json().at("/definition/concurrency").asInt())
+                        : "Would run up to %s in %s."
+                                .formatted(tasks(), Words.count(job.steps().size(), "step")));
+        never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
+        return json;
+    }
+
+    @Override
+    public boolean neverFits() {
+        return never.isPresent();
+    }
+
+    @Override
+    public void submit() {
+        send(definition.json(), false);
+        verb.say("Created %s: %s.".formatted(job.id(), tasks()));
+    }
+
+    @Override
+    public JsonNode await() throws InterruptedException {
+        job.submittedNeverFits().ifPresent(why -> {
+            throw FailedException.refused(
+                    "The tasks of '%s' cannot be placed on any agent.".formatted(job.id()),
+                    why,
+                    "Cancel the job ('moor batch cancel %s') and resubmit it with fewer resources, or add a larger agent."
+                            .formatted(job.id()));
+        });
+        if (request.options().detach()) {
+            verb.say("Check progress with 'moor batch status %s'.".formatted(job.id()));
+            return job.json();
+        }
+        job = new BatchFollower(jobs, job.id(), request.options().timeout(), verb::say).await();
+        if (job.count("failed") > 0) {
+            throw failure();
+        }
+        verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.count("succeeded"), "task")));
+        return job.json();
+    }
+
+    private void send(JsonNode json, boolean dryRun) {
+        Answer answer = jobs.create(json, dryRun);
+        if (answer.notFound()) {
+            throw FailedException.refused(
+                    "The master at %s cannot run batch jobs."
+                            .formatted(jobs.master().address()),
+                    "The batch framework is not running: /moorage/v1/batch is unavailable.",
+                    "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
+        }
+        Rejections.check(
+                answer,
+                definition,
+                "Cannot submit the batch job in '%s'.".formatted(definition.file()),
+                answer.conflict()
+                        ? "Inspect the job with 'moor batch status ID', rerun failed tasks with 'moor batch retry "
+                                + "ID', or remove it with 'moor batch cancel ID'."
+                        : "Fix the file and retry.");
+        job = new BatchJob(jobs, answer.json());
+    }
+
+    private FailedException failure() {
+        var step = job.steps().stream().filter(one -> one.count("failed") > 0).findFirst();
+        return FailedException.refused(
+                "%d of %s in '%s' failed.".formatted(job.count("failed"), tasks(), job.id()),
+                job.lastFailures().isEmpty()
+                        ? "Run 'moor batch results %s --failed' for details.".formatted(job.id())
+                        : String.join("\n", job.lastFailures()),
+                "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
+                        .formatted(job.id(), step.orElse(job).id(), job.id()));
+    }
+
+    private String tasks() {
+        return Words.count(job.count("tasks"), "task");
+    }
+}

@@ -1,0 +1,180 @@
+package io.moorage.cli.workload.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.TaskFiles;
+import io.moorage.cli.agents.Agents;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.kind.Listing;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "batch",
+        description = "Manage batch jobs; submit one with 'moor run FILE'.",
+        footer = {
+            "",
+            "run -- COMMAND          run one command and stream its output; see 'moor batch run --help'",
+            "list                    list all jobs and their progress",
+            "status ID               show progress, time remaining, reasons for waiting and recent failures",
+            "results ID              show each task's result; --failed shows only failures",
+            "retry ID                rerun failed tasks, the finished tasks in --indices RANGE, or a workflow --from STEP",
+            "logs ID INDEX           print a task's stdout (or --stderr) while its sandbox exists",
+            "outputs ID INDEX        write the declared outputs of a step's task to stdout, as a tar archive",
+            "cancel ID               kill running tasks and delete the job"
+        })
+public final class BatchVerb extends AskingVerb {
+    enum Action {
+        list,
+        status,
+        results,
+        retry,
+        logs,
+        outputs,
+        cancel
+    }
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.list;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "a job, a workflow or WORKFLOW--STEP")
+    private Optional<String> id = Optional.empty();
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "INDEX", description = "task index")
+    private Optional<Integer> index = Optional.empty();
+
+    @Option(names = "--failed", description = "only failed tasks (the default for retry)")
+    private boolean failed;
+
+    @Option(
+            names = "--indices",
+            paramLabel = "RANGE",
+            description = "which tasks to retry, such as 7, 0-99 or 10-100:5")
+    private Optional<String> indices = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "STEP",
+            description = "retry a workflow from this step, even if it succeeded")
+    private Optional<String> from = Optional.empty();
+
+    @Option(names = "--stderr", description = "show stderr instead of stdout")
+    private boolean stderr;
+
+    public BatchVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        var jobs = new BatchJobs(master());
+        switch (action) {
+            case list ->
+                Listing.print(
+                        this,
+                        List.of(BatchJobs.listing(jobs.all())),
+                        "No batch jobs. Submit one with 'moor run FILE'.");
+            case status -> jobs.get(id()).printStatus(this);
+            case results -> results(jobs);
+            case retry -> retry(jobs);
+            case logs -> copy(jobs, stderr ? "stderr" : "stdout");
+            case outputs -> copy(jobs, TaskFiles.ARCHIVE);
+            case cancel -> cancel(jobs);
+        }
+        return ExitCode.OK;
+    }
+
+    private void results(BatchJobs jobs) {
+        var agentName = new Agents(master()).names();
+        jobs.results(id(), failed ? Optional.of("failed") : Optional.empty(), page -> {
+            page.forEach(this::answerLine);
+            var table = resultTable(page, agentName);
+            say(table.isEmpty() ? "None.\n" : table);
+        });
+    }
+
+    private static Table resultTable(List<JsonNode> page, Function<String, String> agentName) {
+        var columns = new LinkedHashMap<String, Function<JsonNode, String>>();
+        if (page.stream().anyMatch(result -> result.has("step"))) {
+            columns.put("STEP", result -> result.path("step").asText());
+        }
+        columns.put("INDEX", result -> result.path("index").asText());
+        columns.put("STATE", result -> result.path("state").asText());
+        columns.put("EXIT", BatchVerb::exit);
+        columns.put("ATTEMPTS", result -> result.path("tries").asText());
+        columns.put("TASK", result -> result.path("taskId").asText());
+        columns.put("AGENT", result -> agentName.apply(result.path("agentId").asText()));
+        if (page.stream().anyMatch(result -> result.has("parameters"))) {
+            columns.put(
+                    "PARAMETERS",
+                    result -> result.path("parameters")
+                            .propertyStream()
+                            .map(entry ->
+                                    entry.getKey() + "=" + entry.getValue().asText())
+                            .collect(Collectors.joining(" ")));
+        }
+        var table = new Table(columns.keySet().toArray(String[]::new));
+        page.forEach(result -> table.row(
+                columns.values().stream().map(cell -> cell.apply(result)).toArray(String[]::new)));
+        return table;
+    }
+
+    private static String exit(JsonNode result) {
+        if (result.has("exitCode")) {
+            return result.path("exitCode").asText();
+        }
+        return result.has("signal")
+                ? "signal " + result.path("signal").asText()
+                : result.path("outcome").asText().replace('_', ' ');
+    }
+
+    private void retry(BatchJobs jobs) {
+        var which = Json.object();
+        indices.ifPresent(range -> which.put("indices", range));
+        from.ifPresent(step -> which.put("from", step));
+        if (failed || which.isEmpty()) {
+            which.put("failed", true);
+        }
+        if (which.size() > 1) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor batch retry'.",
+                    "--from, --failed and --indices are mutually exclusive.",
+                    "Pass only one of them.");
+        }
+
+        int retried = jobs.retry(id(), which);
+        answer(Json.object().put("id", id()).put("retried", retried));
+        say(retried == 0 ? "No tasks to retry." : "Retrying %s of %s.".formatted(Words.count(retried, "task"), id()));
+    }
+
+    private void copy(BatchJobs jobs, String file) {
+        int wanted = index.orElseThrow(() -> FailedException.usage(
+                "'moor batch %s' requires a task index.".formatted(action),
+                "Files are read for one task at a time.",
+                "List the tasks with 'moor batch results %s'.".formatted(id())));
+        jobs.sandbox(id(), wanted).copy(file, surroundings().out());
+    }
+
+    private void cancel(BatchJobs jobs) {
+        answer(jobs.remove(id()));
+        say("Cancelled %s. The job will be deleted once its tasks have been killed.".formatted(id()));
+    }
+
+    private String id() {
+        return id.orElseThrow(() -> FailedException.usage(
+                "'moor batch %s' requires a job ID.".formatted(action),
+                "No job was specified.",
+                "List the jobs with 'moor batch list'."));
+    }
+}

@@ -1,0 +1,93 @@
+package io.moorage.cli.workload.cron;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.cli.workload.kind.FieldDiff;
+import io.moorage.cli.workload.kind.Submission;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Creates or replaces a cron job for {@code moor run}.
+ *
+ * @param siblings the file's cron jobs by name
+ */
+record CronRun(Verb verb, CronJobs jobs, Definition definition, Map<String, Definition> siblings)
+        implements Submission {
+    @Override
+    public void validate() {
+        dryRun();
+    }
+
+    @Override
+    public JsonNode preview() {
+        var plan = dryRun().orElseThrow(() -> FailedException.usage(
+                "Cannot preview job '%s'.".formatted(definition.id()),
+                "You have no write access, the master is older than this CLI, or its cron framework is not running.",
+                "Check your token and 'moor plugin list', or upgrade the master."));
+        var diff = FieldDiff.ofDryRun(plan, definition.json());
+        var slots = Json.texts(plan.path("nextSlots"));
+        var json = Json.object().put("name", definition.id()).put("exists", plan.has("before"));
+        FieldDiff.print(
+                verb, (plan.has("before") ? (diff.isEmpty() ? "= " : "~ ") : "+ ") + definition.id(), diff, json);
+        if (diff.isEmpty()) {
+            verb.say("No changes.");
+        }
+        if (slots.isEmpty()) {
+            warnIfScheduled(plan.path("after"));
+        } else {
+            verb.say("Next: " + String.join(", ", slots));
+        }
+        return json.set("nextSlots", plan.path("nextSlots"));
+    }
+
+    @Override
+    public void submit() {
+        check(jobs.put(definition.json()));
+    }
+
+    @Override
+    public JsonNode await() {
+        var job = jobs.get(definition.id());
+        verb.say("Saved job '%s'. %s".formatted(definition.id(), String.join(" ", job.sentences())));
+        if (job.nextSlots().isEmpty()) {
+            warnIfScheduled(job.json());
+        }
+        return job.json();
+    }
+
+    private void warnIfScheduled(JsonNode job) {
+        if (job.has("schedule") && !job.path("disabled").asBoolean()) {
+            verb.warn("The schedule of job '%s' has no future run. The job runs only when started manually."
+                    .formatted(definition.id()));
+        }
+    }
+
+    private Optional<JsonNode> dryRun() {
+        var pending = Json.object();
+        var ancestors = new ArrayDeque<>(definition.prerequisites());
+        while (!ancestors.isEmpty()) {
+            var ancestor = siblings.get(ancestors.pop());
+            if (ancestor != null && !pending.has(ancestor.id())) {
+                ancestor.prerequisites().forEach(pending.putArray(ancestor.id())::add);
+                ancestors.addAll(ancestor.prerequisites());
+            }
+        }
+        return jobs.dryRun(definition.json(), pending)
+                .map(answer -> check(answer).json());
+    }
+
+    private Answer check(Answer answer) {
+        return Rejections.check(
+                answer,
+                definition,
+                "Cannot save job '%s' from '%s'.".formatted(definition.id(), definition.file()),
+                "Fix the file and retry.");
+    }
+}

@@ -1,0 +1,29 @@
+package io.moorage.cli.workload.kind;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.tasks.client.PlacedTask;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A kind with a format of its own: definitions without a {@code kind} field, and the output that scripts expect for a
+ * plain ID. It uses its framework's own API, so it also works with a master that serves no kinds.
+ */
+public interface BundledKind {
+    String name();
+
+    /** Returns the kind's section of {@code moor ps}. It has no rows if {@code failed} returns. */
+    Listing list(Instant now, Consumer<FailedException> failed);
+
+    /** Finds the workloads and tasks that have this ID, or that it abbreviates. */
+    List<? extends Workload> search(String id);
+
+    /** Finds a terminal task that the framework remembers after a master restart. */
+    default Optional<PlacedTask> findFinishedTask(String id) {
+        return Optional.empty();
+    }
+
+    Submission submission(RunRequest request);
+}

@@ -1,0 +1,136 @@
+package io.moorage.cli.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.text.Words;
+import io.moorage.codec.ResourceJsonReader;
+import io.moorage.workload.offer.RoleClaim;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The agents as {@code /moorage/v1/state} shows them, and what would fit on them. */
+public record Cluster(List<Agent> agents) {
+
+    /**
+     * What an agent has and what is in use.
+     *
+     * @param special what of all that it has is reserved, or otherwise not everybody's
+     */
+    public record Agent(String host, JsonNode total, JsonNode used, Resources special) {
+        /** Whether it was here since the master leads; until then nobody knows what it has. */
+        boolean known() {
+            return TaskResources.BUILT_IN.stream().anyMatch(resource -> amount(total, resource) > 0);
+        }
+
+        /** What of it an app or a job could ever be given. */
+        double total(String resource, JsonNode app) {
+            var plain = Scalar.of(amount(total, resource) - special.flattened().units(resource));
+            return usable(Resources.of(Map.of(resource, plain)).plus(special), app)
+                    .flattened()
+                    .units(resource);
+        }
+
+        double free(String resource, JsonNode app) {
+            return Math.min(total(resource, app), amount(total, resource) - amount(used, resource));
+        }
+
+        /** As its {@code role} and {@code acceptedResourceRoles} say. */
+        private static Resources usable(Resources all, JsonNode app) {
+            var accepted = Json.texts(app.path("acceptedResourceRoles"));
+            var role = Optional.of(app.path("role").asText())
+                    .filter(name -> !name.isEmpty())
+                    .map(Role::new);
+            return RoleClaim.accepting(role, accepted).usable(all);
+        }
+    }
+
+    public Cluster {
+        agents = List.copyOf(agents);
+    }
+
+    public static Cluster read(MasterClient master) {
+        Answer state = master.get("/moorage/v1/state?partial=true")
+                .orFail("Cannot read the cluster state.", "Run 'moor doctor' to diagnose the problem.");
+        var kinds = new HashMap<String, Resources>();
+        Answer known = master.get("/moorage/v1/agents?partial=true");
+        if (known.ok()) {
+            Json.elements(known.json().path("agents")).stream()
+                    .filter(agent -> agent.has("resourcesByKind"))
+                    .forEach(agent -> kinds.put(
+                            agent.path("id").asText(),
+                            ResourceJsonReader.read(Json.compact(agent.path("resourcesByKind")))));
+        }
+        return new Cluster(Json.elements(state.json().path("agents")).stream()
+                .map(agent -> new Agent(
+                        agent.path("hostname").asText(agent.path("host").asText("?")),
+                        agent.has("resources") ? agent.path("resources") : agent.path("total"),
+                        agent.path("used"),
+                        kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
+                .toList());
+    }
+
+    /** Why no agent could ever run one instance, whatever else ran; empty if one could. */
+    public Optional<String> neverFits(JsonNode app) {
+        return agents.stream().allMatch(Agent::known)
+                ? missing(app, "has", (agent, resource) -> agent.total(resource, app))
+                : Optional.empty();
+    }
+
+    /** Why no agent has room for one instance now; empty if one has. */
+    public Optional<String> doesNotFitNow(JsonNode app) {
+        return missing(app, "currently has only", (agent, resource) -> agent.free(resource, app));
+    }
+
+    private interface Amount {
+        double of(Agent agent, String resource);
+    }
+
+    private Optional<String> missing(JsonNode app, String has, Amount amount) {
+        if (agents.isEmpty()) {
+            return Optional.of("No agents are registered.");
+        }
+        var wanted = TaskResources.of(app).amounts();
+        var reasons = new ArrayList<String>();
+        for (Agent agent : agents) {
+            Optional<String> reason = wanted.keySet().stream()
+                    .filter(resource -> wanted.getOrDefault(resource, 0.0) > amount.of(agent, resource) + 1e-9)
+                    .findFirst()
+                    .map(resource -> "one instance needs %s, agent %s %s %s"
+                            .formatted(
+                                    words(resource, wanted.getOrDefault(resource, 0.0)),
+                                    agent.host(),
+                                    has,
+                                    words(resource, amount.of(agent, resource))));
+            if (reason.isEmpty()) {
+                return Optional.empty();
+            }
+            reasons.add(reason.get());
+        }
+        String text = String.join("; ", reasons);
+        return Optional.of(Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
+    }
+
+    private static String words(String resource, double amount) {
+        return switch (resource) {
+            case "mem" -> Words.mebibytes(amount) + " of memory";
+            case "disk" -> Words.mebibytes(amount) + " of disk";
+            default -> Words.number(amount) + " " + resource;
+        };
+    }
+
+    private static double amount(JsonNode resources, String resource) {
+        JsonNode amount = resources.path(resource);
+        return amount.isNumber()
+                ? amount.asDouble()
+                : amount.path("scalar").asDouble(amount.path("value").asDouble(0));
+    }
+}

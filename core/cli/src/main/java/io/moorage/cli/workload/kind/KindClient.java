@@ -1,0 +1,119 @@
+package io.moorage.cli.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The routes of one workload kind. */
+public record KindClient(MasterClient master, String name, String plugin, String frameworkId) {
+    private static final String ROOT = SchedulerDescription.WORKLOADS_PATH;
+    private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
+
+    /**
+     * Returns the kinds that the caller may use. An older master has none.
+     *
+     * @param incomplete receives a failure if the master is still loading its plugins
+     */
+    public static List<KindClient> all(MasterClient master, Consumer<FailedException> incomplete) {
+        var answer = master.get(ROOT);
+        if (answer.notFound()) {
+            return List.of();
+        }
+        var what = "Cannot list the workload kinds.";
+        if (answer.orFail(what, REMEDY).json().path("loading").asBoolean()) {
+            incomplete.accept(new FailedException(
+                    ExitCode.UNREACHABLE, what, "The master is still loading its plugins.", "Retry in a moment."));
+        }
+        return Json.elements(answer.json().path("kinds")).stream()
+                .map(kind -> new KindClient(
+                        master,
+                        kind.path("name").asText(),
+                        kind.path("plugin").asText(),
+                        kind.path("frameworkId").asText()))
+                .toList();
+    }
+
+    public static KindClient named(MasterClient master, String name) {
+        var incomplete = new ArrayList<FailedException>();
+        var all = all(master, incomplete::add);
+        for (var kind : all) {
+            if (kind.name.equals(name)) {
+                return kind;
+            }
+        }
+        if (!incomplete.isEmpty()) {
+            throw incomplete.getFirst();
+        }
+        var names = all.stream().map(KindClient::name).collect(Collectors.joining(", "));
+        throw FailedException.refused(
+                "Unknown kind '%s'.".formatted(name),
+                "No plugin that you may use serves it. Available kinds: %s.".formatted(all.isEmpty() ? "none" : names),
+                "Correct the kind, or install its plugin with 'moor plugin install'.");
+    }
+
+    public String reference(String id) {
+        return name + ":" + id;
+    }
+
+    public List<WorkloadReport> list() {
+        var answer = master.get(path("")).orFail("Cannot list the workloads of kind '%s'.".formatted(name), REMEDY);
+        return Json.elements(answer.json().path("workloads")).stream()
+                .map(json -> new WorkloadReport(this, json))
+                .toList();
+    }
+
+    public Optional<WorkloadReport> find(String id) {
+        if (path(id).equals(path(""))) {
+            return Optional.empty();
+        }
+        return Optional.of(master.get(path(id)))
+                .filter(answer -> !answer.notFound())
+                .map(answer -> answer.orFail("Cannot read '%s'.".formatted(reference(id)), REMEDY))
+                .map(answer -> new WorkloadReport(this, answer.json()));
+    }
+
+    public WorkloadReport get(String id) {
+        return find(id).orElseThrow(() -> FailedException.refused(
+                "'%s' no longer exists.".formatted(reference(id)),
+                "The workload was removed.",
+                "List the workloads with 'moor ps'."));
+    }
+
+    Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
+        return master.post(
+                path("") + "?dryRun=%b&force=%b&replace=%b".formatted(dryRun, force, replace), Optional.of(definition));
+    }
+
+    JsonNode scale(String id, Optional<String> component, int count, boolean force) {
+        var body = Json.object().put("count", count);
+        component.ifPresent(value -> body.put("component", value));
+        return changed(master.post(path(id) + "?force=" + force, Optional.of(body)), "scale", id);
+    }
+
+    /** Removes a workload and prints the result. */
+    public void remove(Verb verb, String id, boolean purge) {
+        verb.answer(changed(master.delete(path(id) + "?purge=" + purge), "remove", id));
+        verb.say("Removed %s.".formatted(reference(id)));
+    }
+
+    private JsonNode changed(Answer answer, String action, String id) {
+        return answer.orFail(
+                        "Cannot %s '%s'.".formatted(action, reference(id)),
+                        "Inspect it with 'moor describe %s'.".formatted(reference(id)))
+                .json();
+    }
+
+    private String path(String id) {
+        return MasterClient.path(ROOT, name, id);
+    }
+}

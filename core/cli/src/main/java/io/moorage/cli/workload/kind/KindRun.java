@@ -1,0 +1,87 @@
+package io.moorage.cli.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.PassedVariables;
+import io.moorage.cli.workload.definition.Rejections;
+
+/** Submits a definition that names its {@code kind} to the plugin that serves the kind. */
+public final class KindRun implements Submission {
+    private final RunRequest request;
+    private final Verb verb;
+    private final Definition definition;
+    private final KindClient kind;
+    private final boolean needsSibling;
+    private String id;
+
+    public KindRun(MasterClient master, RunRequest request) {
+        this.request = request;
+        verb = request.verb();
+        definition = request.definition();
+        if (definition.kind() == Definition.Kind.OTHER) {
+            PassedVariables.expand(definition.json(), verb.surroundings().environment(), verb::warn);
+        }
+        kind = KindClient.named(master, definition.kindName());
+        id = definition.id();
+        needsSibling = definition.prerequisites().stream()
+                .anyMatch(other -> request.siblings().containsKey(other)
+                        && kind.find(other).isEmpty());
+    }
+
+    @Override
+    public void validate() {
+        if (!needsSibling) {
+            send(true);
+        }
+    }
+
+    @Override
+    public JsonNode preview() {
+        validate();
+        if (needsSibling) {
+            verb.warn("'%s' was not validated: it depends on a job that does not exist yet.".formatted(id));
+        }
+        var current = kind.find(id);
+        var diff = FieldDiff.between(
+                current.map(found -> found.json().path("definition")).orElse(Json.object()),
+                definition.json().deepCopy().without("kind"));
+        var json = Json.object()
+                .put("kind", kind.name())
+                .put("id", id)
+                .put("exists", current.isPresent())
+                .put("validated", !needsSibling);
+        return FieldDiff.print(verb, (current.isPresent() ? "~ " : "+ ") + kind.reference(id), diff, json);
+    }
+
+    @Override
+    public void submit() {
+        boolean created = send(false).path("created").asBoolean();
+        verb.say("%s %s.".formatted(created ? "Created" : "Updated", kind.reference(id)));
+    }
+
+    @Override
+    public JsonNode await() throws InterruptedException {
+        if (request.options().detach()) {
+            request.printDetached(kind.reference(id));
+            return kind.get(id).json();
+        }
+        var workload =
+                ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> false);
+        workload.usage().forEach(verb::say);
+        return workload.json();
+    }
+
+    private JsonNode send(boolean dryRun) {
+        var result = Rejections.check(
+                        kind.submit(definition.json(), dryRun, request.options().force(), request.replace()),
+                        definition,
+                        "Cannot run '%s' from '%s'.".formatted(kind.reference(id), definition.file()),
+                        "Fix the error above and retry.")
+                .json();
+        id = result.path("id").asText(id);
+        return result;
+    }
+}

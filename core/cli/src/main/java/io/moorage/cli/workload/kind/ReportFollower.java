@@ -1,0 +1,85 @@
+package io.moorage.cli.workload.kind;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.text.Words;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Follows a workload of any kind by its report. The state is empty once the workload no longer exists. */
+public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private final KindClient kind;
+    private final Predicate<String> isFinal;
+    private String progress = "";
+    private Causes causes = Causes.NONE;
+
+    ReportFollower(Verb verb, KindClient kind, String id, Duration timeout, Predicate<String> isFinal) {
+        super(kind.master(), kind.name(), id, timeout, verb::say);
+        this.kind = kind;
+        this.isFinal = isFinal;
+    }
+
+    /** Waits until the workload is ready, has succeeded or is on hold. Reports a failure with the task's stderr. */
+    public static WorkloadReport awaitReady(
+            Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold)
+            throws InterruptedException {
+        Predicate<String> isFinal = state -> state.matches("ready|succeeded|failed") || onHold.getAsBoolean();
+        var workload =
+                new ReportFollower(verb, kind, id, timeout, isFinal).await().orElseGet(() -> kind.get(id));
+        if (workload.state().equals("failed")) {
+            var stderr = workload.sandboxes("TASK_FAILED").stream()
+                    .findFirst()
+                    .map(Sandbox::errorLines)
+                    .orElse(List.of());
+            throw FailedException.refused(
+                    "'%s' has failed.".formatted(workload.label()),
+                    workload.progress()
+                            + (stderr.isEmpty() ? "" : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
+                    "Read the output with 'moor logs %s --stderr'.".formatted(workload.label()));
+        }
+        verb.say(workload.label() + ": " + workload.progress());
+        return workload;
+    }
+
+    @Override
+    protected Optional<WorkloadReport> read() {
+        return kind.find(id);
+    }
+
+    @Override
+    protected Step update(Optional<WorkloadReport> found, Duration idle) {
+        if (found.isEmpty() || isFinal.test(found.get().state())) {
+            return Step.DONE;
+        }
+        var workload = found.get();
+        boolean changed = !workload.progress().equals(progress);
+        progress = workload.progress();
+        if (changed || causesDue()) {
+            causes = causes();
+        }
+        printProgress(causes.blocked() ? workload.progress(causes) : progress);
+        return changed || workload.state().equals("running") ? Step.PROGRESS : Step.IDLE;
+    }
+
+    @Override
+    protected FailedException timedOut(Optional<WorkloadReport> found) {
+        return FailedException.refused(
+                "Timed out waiting for '%s'.".formatted(kind.reference(id)),
+                "No progress for %s: %s"
+                        .formatted(Words.duration(timeout), found.orElseThrow().progress(causes)),
+                "Run 'moor explain %1$s' to see why it is waiting, or 'moor rm %1$s' to remove it."
+                        .formatted(kind.reference(id)));
+    }
+
+    @Override
+    protected void pause() throws InterruptedException {
+        Thread.sleep(POLL_INTERVAL);
+    }
+}

@@ -1,0 +1,73 @@
+package io.moorage.cli.workload.kind;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.explain.causes.PlacementPrinter;
+import io.moorage.cli.tasks.client.Sandbox;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The target of a workload command: a workload of any kind, or one task. {@link WorkloadReport} serves every kind, and a
+ * {@link BundledKind} has its own implementation. A command that does not apply fails with {@link #unsupported}.
+ */
+public interface Workload {
+    /** Following a task takes a connection and a thread. */
+    int LOG_TASKS_MAX = 50;
+
+    String kind();
+
+    String id();
+
+    /** Returns the type and ID, for a list of ambiguous matches. */
+    String label();
+
+    void describe(Verb verb);
+
+    /** Returns the sandboxes whose output {@code moor logs} prints. */
+    List<Sandbox> sandboxes();
+
+    /** Returns the tasks in which {@code moor exec} can run. */
+    List<Sandbox> running();
+
+    default void explain(Verb verb, PlacementPrinter printer) {
+        throw unsupported("explain");
+    }
+
+    default void kill(Verb verb) {
+        throw unsupported("kill");
+    }
+
+    default void remove(Verb verb, boolean purge, boolean detach) throws InterruptedException {
+        throw unsupported("rm");
+    }
+
+    default void scale(Verb verb, Optional<String> component, int count, ChangeOptions options)
+            throws InterruptedException {
+        throw unsupported("scale");
+    }
+
+    default FailedException unsupported(String command) {
+        return FailedException.refused(
+                cannot(command),
+                "The kind '%s' does not support 'moor %s'.".formatted(kind(), command),
+                alternative(command));
+    }
+
+    /** Returns what to use instead of a command that does not apply. */
+    default String alternative(String command) {
+        return "Change it with 'moor run FILE', or remove it with 'moor rm %s:%s'.".formatted(kind(), id());
+    }
+
+    /** Returns the first sentence of a command's error. */
+    default String cannot(String command) {
+        var action = switch (command) {
+            case "rm" -> "remove";
+            case "history" -> "show the history of";
+            case "diff" -> "compare versions of";
+            case "rollback" -> "roll back";
+            default -> command;
+        };
+        return "Cannot %s '%s'.".formatted(action, id());
+    }
+}

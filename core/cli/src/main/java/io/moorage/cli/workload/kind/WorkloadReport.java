@@ -1,0 +1,227 @@
+package io.moorage.cli.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.agents.Agents;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.explain.causes.PlacementPrinter;
+import io.moorage.cli.explain.causes.WaitingWork;
+import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.volumes.VolumeCommands;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A workload of any kind, as its plugin reports it. */
+public class WorkloadReport implements Workload {
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
+
+    private final KindClient client;
+    private final JsonNode json;
+
+    public WorkloadReport(KindClient client, JsonNode json) {
+        this.client = client;
+        this.json = json;
+    }
+
+    public static Listing listing(List<WorkloadReport> workloads) {
+        var table = new Table("WORKLOAD", "KIND", "STATE", "READY", "ROLE");
+        workloads.forEach(one -> table.row(
+                one.id(),
+                one.kind(),
+                one.state(),
+                one.counts(),
+                one.json.path("role").asText()));
+        return new Listing(
+                "workloads", workloads.stream().map(WorkloadReport::json).toList(), table);
+    }
+
+    public KindClient client() {
+        return client;
+    }
+
+    public JsonNode json() {
+        return json;
+    }
+
+    @Override
+    public String kind() {
+        return client.name();
+    }
+
+    @Override
+    public String id() {
+        return json.path("id").asText();
+    }
+
+    /** Returns {@code KIND:ID}, which is unique in the cluster. */
+    @Override
+    public String label() {
+        return client.reference(id());
+    }
+
+    public boolean scalable() {
+        return list("components").stream()
+                .anyMatch(part -> part.path("scalable").asBoolean());
+    }
+
+    @Override
+    public void describe(Verb verb) {
+        var causes = Causes.of(client.master(), kind(), id());
+        verb.answer(causes.addTo(json));
+        verb.say(label() + ": " + progress(causes));
+        verb.say("  role: " + json.path("role").asText());
+        usage().forEach(verb::say);
+        var agentName = new Agents(client.master()).names();
+        var tasks = new Table("TASK", "COMPONENT", "STATE", "AGENT");
+        for (var task : list("tasks")) {
+            tasks.row(
+                    task.path("id").asText(),
+                    task.path("component").asText(),
+                    new Task(task).state(),
+                    agentName.apply(task.path("agentId").asText()));
+        }
+        verb.say((Object) (tasks.isEmpty() ? "" : "\n" + tasks));
+    }
+
+    @Override
+    public List<Sandbox> sandboxes() {
+        var tasks = list("tasks");
+        if (tasks.isEmpty() || tasks.size() > LOG_TASKS_MAX) {
+            throw FailedException.refused(
+                    "Cannot show the logs of '%s'.".formatted(label()),
+                    tasks.isEmpty()
+                            ? "It has no tasks."
+                            : "It has more than %d tasks; specify one of them.".formatted(LOG_TASKS_MAX),
+                    "Inspect it with 'moor describe %s'.".formatted(label()));
+        }
+        return tasks.stream().map(this::sandbox).toList();
+    }
+
+    List<Sandbox> sandboxes(String taskState) {
+        return list("tasks").stream()
+                .filter(task -> task.path("state").asText().equals(taskState))
+                .map(this::sandbox)
+                .toList();
+    }
+
+    @Override
+    public List<Sandbox> running() {
+        return sandboxes("TASK_RUNNING");
+    }
+
+    @Override
+    public void explain(Verb verb, PlacementPrinter printer) {
+        verb.say(label() + ": " + summary());
+        printer.causes(kind(), id(), (ObjectNode) json);
+        boolean repeated = list("waiting").stream()
+                .anyMatch(
+                        report -> message().startsWith(report.at("/sentences/0").asText("\n")));
+        printer.sentences(repeated || message().isEmpty() ? List.of() : List.of(message()));
+        for (var waiting : list("waiting")) {
+            if (waiting instanceof ObjectNode report) {
+                var work = new WaitingWork(client.plugin(), report.put("frameworkId", client.frameworkId()));
+                printer.sentences(List.of(
+                        "%s: %s waiting".formatted(report.path("id").asText(), Words.count(work.waiting(), "task"))));
+                printer.placement(work, report);
+            }
+        }
+        verb.answer(json);
+    }
+
+    @Override
+    public void scale(Verb verb, Optional<String> component, int count, ChangeOptions options)
+            throws InterruptedException {
+        var result = client.scale(id(), component, count, options.force());
+        verb.say("Scaled %s of %s to %d.".formatted(result.path("component").asText(), label(), count));
+        var after = options.detach()
+                ? client.get(id())
+                : ReportFollower.awaitReady(verb, client, id(), options.timeout(), () -> false);
+        verb.answer(after.json);
+    }
+
+    @Override
+    public void remove(Verb verb, boolean purge, boolean detach) throws InterruptedException {
+        client.remove(verb, id(), purge);
+        if (!purge) {
+            new VolumeCommands(verb, client.master()).reportKept(id());
+        }
+        if (!detach) {
+            // A workload that stays listed has a message about what remains.
+            new ReportFollower(verb, client, id(), STOP_TIMEOUT, state -> !state.equals("stopping"))
+                    .await()
+                    .map(WorkloadReport::message)
+                    .filter(message -> !message.isEmpty())
+                    .ifPresent(verb::say);
+        }
+    }
+
+    @Override
+    public String alternative(String command) {
+        return "Change it with 'moor run FILE' or 'moor scale', or remove it with 'moor rm %s'.".formatted(label());
+    }
+
+    String state() {
+        return json.path("state").asText().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the summary and the message. */
+    String progress() {
+        return summary() + (message().isEmpty() ? "" : ": " + message());
+    }
+
+    /** Returns the summary and the causes, or the message if there are none. */
+    String progress(Causes causes) {
+        return causes.all().isEmpty()
+                ? progress()
+                : summary() + ": " + String.join(" ", causes.before(List.of(message())));
+    }
+
+    /** Returns one line for each endpoint and hint. */
+    List<String> usage() {
+        return Stream.concat(pairs("endpoints", "name", "address"), pairs("hints", "title", "command"))
+                .toList();
+    }
+
+    /** Returns the state and counts, such as {@code starting (head 1/1, worker 0/2)}. */
+    private String summary() {
+        return state() + (counts().isEmpty() ? "" : " (" + counts() + ")");
+    }
+
+    private String message() {
+        return json.path("message").asText();
+    }
+
+    private String counts() {
+        return list("components").stream()
+                .map(part -> "%s %s/%s".formatted(part.path("name").asText(), part.path("ready"), part.path("desired")))
+                .collect(Collectors.joining(", "));
+    }
+
+    private Stream<String> pairs(String field, String key, String value) {
+        return list(field).stream()
+                .map(item ->
+                        "  " + item.path(key).asText() + ": " + item.path(value).asText());
+    }
+
+    private Sandbox sandbox(JsonNode task) {
+        return new Sandbox(
+                client.master(),
+                client.frameworkId(),
+                task.path("id").asText(),
+                task.path("agentId").asText());
+    }
+
+    private List<JsonNode> list(String field) {
+        return Json.elements(json.path(field));
+    }
+}

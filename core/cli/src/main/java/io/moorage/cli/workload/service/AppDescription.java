@@ -1,0 +1,158 @@
+package io.moorage.cli.workload.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.text.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The output of {@code moor describe} for an app. */
+record AppDescription(Verb verb, Services services, App app) {
+    private static final int EXITS_SHOWN_MAX = 5;
+
+    void print() {
+        var explanation = app.explanation();
+        var exits = explanation.exits();
+        List<String> stderr =
+                exits.isEmpty() ? List.of() : services.sandbox(exits.getFirst()).errorLines();
+        var discovery = fetch("/v2/discovery/apps");
+        var autoscale = app.json().has("autoscale") ? fetch("/v2/autoscale") : Optional.<JsonNode>empty();
+        var causes = Causes.of(services.master(), Services.KIND, app.id());
+
+        var json = Json.object().<ObjectNode>set("app", app.json()).put("state", app.state());
+        stderr.forEach(json.putArray("lastErrorLines")::add);
+        discovery.ifPresent(found -> json.set("discovery", found));
+        autoscale.ifPresent(found -> json.set("autoscale", found));
+        verb.answer(causes.addTo(json));
+
+        var health = app.checked() ? ", %d healthy".formatted(app.healthy()) : "";
+        verb.say("%s: %s, %d of %d running%s".formatted(app.id(), app.state(), app.running(), app.instances(), health));
+        definition();
+        explanation.deployment().ifPresent(open -> field("deployment", open.summary()));
+        explanation
+                .failedDeployment()
+                .ifPresent(failed -> field(
+                        "failed",
+                        "version %s: %s"
+                                .formatted(
+                                        failed.path("version").asText(),
+                                        failed.path("message").asText())));
+        causes.before(explanation.sentencesBeside(causes).stream().skip(1).toList())
+                .forEach(sentence -> field("reason", sentence));
+        explanation.nextTryAt().ifPresent(at -> field("next retry", Words.relative(at, verb.now())));
+        discovery.ifPresent(this::addresses);
+        autoscale.ifPresent(this::autoscaling);
+        tasks();
+        exits(exits, stderr);
+    }
+
+    private void definition() {
+        field("command", command());
+        field(
+                "resources",
+                "%s per instance".formatted(TaskResources.of(app.json()).summary()));
+        for (var volume : app.json().at("/container/volumes")) {
+            if (volume.has("persistent")) {
+                var size = Words.mebibytes(volume.at("/persistent/size").asDouble());
+                field(
+                        "volume",
+                        "%s, %s per instance"
+                                .formatted(volume.path("containerPath").asText(), size));
+            }
+        }
+        var replaced = Words.relative(app.configVersion(), verb.now());
+        field("changed", "%s; instances replaced %s".formatted(Words.relative(app.version(), verb.now()), replaced));
+    }
+
+    private String command() {
+        String image = app.json().at("/container/docker/image").asText("");
+        String command = app.json().path("cmd").asText("");
+        if (command.isEmpty() || "null".equals(command)) {
+            command = String.join(" ", Json.texts(app.json().path("args")));
+        }
+        return image.isEmpty() ? command : command.isEmpty() ? image : "%s (in %s)".formatted(command, image);
+    }
+
+    private void addresses(JsonNode service) {
+        field(
+                "DNS name",
+                "%s.marathon.mesos".formatted(service.path("name").asText().replace('.', '-')));
+        for (var port : service.path("ports")) {
+            var addresses = new ArrayList<String>();
+            if (port.path("servicePort").asInt() != 0) {
+                addresses.add("service port " + port.path("servicePort").asInt());
+            }
+            port.path("hosts").forEach(host -> addresses.add("host " + host.asText()));
+            if (!addresses.isEmpty()) {
+                field("proxy", String.join(", ", addresses));
+            }
+        }
+    }
+
+    private void autoscaling(JsonNode state) {
+        var policy = app.json().path("autoscale");
+        var status = state.path("status").asText();
+        field(
+                "autoscale",
+                "%s to %s instances. %s".formatted(policy.path("minInstances"), policy.path("maxInstances"), status));
+        for (var decision : state.path("decisions")) {
+            field(
+                    "scaled",
+                    "from %s to %s, %s. %s"
+                            .formatted(
+                                    decision.path("from"),
+                                    decision.path("to"),
+                                    verb.ago(decision.path("at")),
+                                    decision.path("reason").asText()));
+        }
+    }
+
+    private void tasks() {
+        var table = new Table("TASK", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
+        for (Task task : app.tasks()) {
+            var state = task.state() + (app.explanation().outdated(task) ? " (old)" : "");
+            table.row(
+                    task.name(),
+                    state,
+                    task.health(),
+                    task.host(),
+                    task.ports(),
+                    verb.ago(task.json().path("startedAt")));
+        }
+        verb.say((Object) (table.isEmpty() ? "" : "\n" + table));
+    }
+
+    private void exits(List<Explanation.Exit> exits, List<String> stderr) {
+        var table = new Table("EXITED", "TASK", "RESULT", "HOST", "MESSAGE");
+        for (var exit : exits.subList(0, Math.min(exits.size(), EXITS_SHOWN_MAX))) {
+            var at = Words.relative(exit.at(), verb.now());
+            table.row(at, Task.name(exit.taskId()), exit.how(), exit.host(), exit.message());
+        }
+        verb.say((Object) (table.isEmpty() ? "" : "\n" + table));
+        if (!stderr.isEmpty()) {
+            verb.say("\nLast lines of stderr from %s:"
+                    .formatted(Task.name(exits.getFirst().taskId())));
+            stderr.forEach(line -> verb.say("  " + line));
+        }
+    }
+
+    private void field(String name, String value) {
+        verb.say("  %-11s %s".formatted(name, value));
+    }
+
+    /** Returns empty for an older master, which has neither discovery nor autoscaling. */
+    private Optional<JsonNode> fetch(String route) {
+        return Optional.of(services.master().get(MasterClient.path(route, app.id())))
+                .filter(Answer::ok)
+                .map(Answer::json);
+    }
+}

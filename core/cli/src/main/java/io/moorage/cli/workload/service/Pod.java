@@ -1,0 +1,73 @@
+package io.moorage.cli.workload.service;
+
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.ReportFollower;
+import io.moorage.cli.workload.kind.Workload;
+import io.moorage.cli.workload.kind.WorkloadReport;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A pod: a workload in the shared format, with the commands of an app. */
+public final class Pod extends WorkloadReport implements Deployable {
+    private Pod(WorkloadReport report) {
+        super(report.client(), report.json());
+    }
+
+    /** Returns a pod for the report of one, or else the report itself. */
+    public static Workload orReport(WorkloadReport report) {
+        return report.kind().equals("pod") ? new Pod(report) : report;
+    }
+
+    @Override
+    public Services services() {
+        return new Services(client().master());
+    }
+
+    @Override
+    public Answer restart(boolean force) {
+        return client().master().post(path("restart") + "?force=" + force, Optional.empty());
+    }
+
+    @Override
+    public void change(Verb verb, ChangeOptions options, Supplier<String> request) throws InterruptedException {
+        verb.say(request.get());
+        if (!options.detach()) {
+            ReportFollower.awaitReady(verb, client(), id(), options.timeout(), () -> onHold().isPresent());
+            onHold().ifPresent(verb::say);
+        }
+        verb.answer(client().get(id()).json());
+    }
+
+    @Override
+    public void kill(Verb verb) {
+        var status = client().master().get(path("status"));
+        check("kill", status);
+        var killed = Json.object().arrayNode();
+        for (var instance : status.json().path("instances")) {
+            var answer = client().master()
+                    .delete(path("instances")
+                            + MasterClient.path(instance.path("id").asText()));
+            // An instance may have exited since the status was read.
+            if (!answer.notFound()) {
+                check("kill", answer);
+                killed.add(answer.json());
+            }
+        }
+        verb.answer(Json.object().set("instances", killed));
+        verb.say("Stopping %s of %s; the pod replaces killed instances. To remove it: moor rm %s"
+                .formatted(Words.count(killed.size(), "instance"), id(), id()));
+    }
+
+    private Optional<String> onHold() {
+        return services().deployment(id()).flatMap(open -> open.onHold(id()));
+    }
+
+    private String path(String subresource) {
+        return MasterClient.path("/v2/pods", id()) + "::" + subresource;
+    }
+}

@@ -1,0 +1,176 @@
+package io.moorage.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs every workload command on every kind, with and without the kind's prefix. */
+class WorkloadMatrixTest {
+    private static final Map<String, String> IDS =
+            Map.of("service", "/web", "pod", "/clock", "cron", "nightly", "batch", "sweep", "crew", "demo");
+
+    private static final String KINDS = "/moorage/v1/workloads";
+
+    /**
+     * Each cell is a part of the command's output or of a request that it sends. A cell in parentheses is a part of
+     * the advice for a command that the kind does not support. Two values are for the plain and the prefixed ID.
+     */
+    private static final String MATRIX = """
+            command              | service                          | pod                        | cron                     | batch                   | crew
+            describe ID          | /web: running; service:/web      | pod:/clock: ready          | per run; cron:nightly    | per task; batch:sweep   | crew:demo: ready
+            explain ID           | /web: running; service:/web      | pod:/clock: ready          | cron:nightly             | batch:sweep             | crew:demo: ready
+            logs ID              | from service                     | from pod                   | from cron                | from batch              | from crew
+            exec ID -- true      | f/service-1/exec                 | f/pod-1/exec               | f/cron-1/exec            | f/batch-1/exec          | f/crew-1/exec
+            kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | task/kill/nightly        | (batch cancel sweep)    | (moor rm crew:demo)
+            rm ID                | Removed /web; Removed service:   | Removed pod:/clock         | Removed cron:nightly     | Removed batch:sweep     | Removed crew:demo
+            scale ID 1           | from 1 to 1; of service:/web     | of pod:/clock to 1         | (moor run FILE)          | (moor batch --help)     | of crew:demo to 1
+            restart ID           | POST /v2/apps/web/restart        | /v2/pods/clock::restart    | (jobs nightly --now)     | (batch retry sweep)     | (moor run FILE)
+            history ID           | v1                               | v1                         | (moor jobs nightly)      | (batch results sweep)   | (moor run FILE)
+            diff ID              | mem: 1 -> 2                      | mem: 1 -> 2                | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
+            rollback ID          | rollback/web?version=v1          | rollback/clock?version=v1  | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
+            pause ID             | d-service/pause                  | Continue with 'moor resume | (jobs nightly --suspend) | (moor batch --help)     | (moor run FILE)
+            resume ID --detach   | d-service/resume                 | d-pod/resume               | (--resume)               | (moor batch --help)     | (moor run FILE)
+            promote ID --detach  | d-service/promote                | d-pod/promote              | (moor run FILE)          | (moor batch --help)     | (moor run FILE)
+            """;
+
+    @TempDir
+    private static Path home;
+
+    private static FakeMaster master;
+
+    @BeforeAll
+    static void start() throws IOException {
+        master = withBundledFrameworks();
+        master.answer(
+                "GET " + KINDS,
+                200,
+                "{\"kinds\":%s}"
+                        .formatted(IDS.keySet().stream()
+                                .map("{\"name\":\"%1$s\",\"plugin\":\"%1$s\",\"frameworkId\":\"f\"}"::formatted)
+                                .toList()));
+        IDS.forEach((kind, id) -> {
+            var path = KINDS + "/" + kind + (id.startsWith("/") ? "" : "/") + id;
+            master.answer("GET " + path, 200, """
+                    {"id":"%s","state":"READY","components":[{"name":"main","ready":1,"desired":1,"scalable":%b}],
+                     "tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind))
+                    .answer("POST " + path, 200, "{\"component\":\"main\"}")
+                    .answer("DELETE " + path, 200, "{}")
+                    .answer("GET /moorage/v1/tasks/f/%s-1/file".formatted(kind), 200, "text/plain", "from " + kind);
+        });
+    }
+
+    @AfterAll
+    static void stop() {
+        master.close();
+    }
+
+    static Stream<Arguments> cells() {
+        var rows = MATRIX.lines().map(line -> List.of(line.split(" *\\| ", -1))).toList();
+        var cells = Stream.<Arguments>builder();
+        for (var row : rows.subList(1, rows.size())) {
+            for (int column = 1; column < row.size(); column++) {
+                var kind = rows.getFirst().get(column);
+                var expected = List.of(row.get(column).split("; ", -1));
+                cells.add(Arguments.of(row.getFirst().replace("ID", IDS.get(kind)), kind, expected.getFirst()));
+                cells.add(Arguments.of(
+                        row.getFirst().replace("ID", kind + ":" + IDS.get(kind)), kind, expected.getLast()));
+            }
+        }
+        return cells.build();
+    }
+
+    @ParameterizedTest(name = "moor {0}")
+    @MethodSource("cells")
+    void shouldApplyTheCommandOrNameAnAlternative(String line, String kind, String expected) {
+        // given
+        var words = line.split(" ", -1);
+        int earlier = master.requests().size();
+
+        // when
+        var result = Terminal.at(master, home).run(words);
+
+        // then
+        var requests = master.requests().stream().skip(earlier).toList();
+        if (expected.startsWith("(")) {
+            assertThat(result.exitCode()).isEqualTo(1);
+            assertThat(result.errors())
+                    .contains("The kind '%s' does not support 'moor %s'.".formatted(kind, words[0]))
+                    .contains(expected.substring(1, expected.length() - 1));
+            assertThat(requests).allMatch(request -> request.startsWith("GET "));
+        } else {
+            // The fake master opens no exec session.
+            assertThat(result.exitCode()).as(result.errors()).isEqualTo(words[0].equals("exec") ? 1 : 0);
+            assertThat(result.output() + requests).contains(expected);
+        }
+    }
+
+    @Test
+    void shouldAcceptAPrefixFromAMasterThatServesNoKinds() throws IOException {
+        try (var old = withBundledFrameworks()) {
+            assertThat(Terminal.at(old, home).run("kill", "cron:nightly").exitCode())
+                    .isZero();
+            assertThat(old.requests()).contains("DELETE /v1/scheduler/task/kill/nightly");
+        }
+    }
+
+    @Test
+    void shouldNotAbbreviateAPrefixedId() throws IOException {
+        try (var other = withBundledFrameworks()) {
+            other.answerNow("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/shop/web\"}]}");
+
+            assertThat(Terminal.at(other, home).run("rm", "service:/web").errors())
+                    .contains("'service:/web' not found.");
+        }
+    }
+
+    private static FakeMaster withBundledFrameworks() throws IOException {
+        var app = """
+                {"id":"/web","instances":1,"tasksRunning":1,"tasks":[{"id":"service-1","state":"TASK_RUNNING"}]}""";
+        var history = """
+                {"rollbackVersion":"v1",
+                 "versions":[{"version":"v2","definition":{"mem":2}},{"version":"v1","definition":{"mem":1}}]}""";
+        var fake = new FakeMaster()
+                .answerNow("GET /v2/info", 200, "{\"frameworkId\":\"f\"}")
+                .answerNow("GET /v2/apps", 200, "{\"apps\":[%s]}".formatted(app))
+                .answer("GET /v2/apps/web", 200, "{\"app\":%s}".formatted(app))
+                .answer("GET /v2/history/web", 200, history)
+                .answer("GET /v2/history/clock", 200, history)
+                .answer("GET /v2/pods/clock::status", 200, "{\"instances\":[{\"id\":\"i-1\"}]}")
+                .answer("GET /v2/deployments", 200, """
+                        [{"moorage.progress":{"id":"d-service","state":"running","apps":[{"app":"/web"}]}},
+                         {"moorage.progress":{"id":"d-pod","state":"paused","apps":[{"app":"/clock"}]}}]""")
+                .answer("GET /v1/scheduler/job/nightly", 200, """
+                        {"name":"nightly","moorage.explain":{"frameworkId":"f","running":[{"taskId":"cron-1"}]}}""")
+                .answer("GET /moorage/v1/batch", 200, "{\"frameworkId\":\"f\"}")
+                .answer("GET /moorage/v1/batch/sweep", 200, "{\"id\":\"sweep\",\"tasks\":1}")
+                .answer("GET /moorage/v1/batch/sweep/results", 200, """
+                        {"results":[{"taskId":"batch-1","agentId":"a"}]}""");
+        Stream.of(
+                        "PUT /v2/apps/web",
+                        "DELETE /v2/apps/web",
+                        "DELETE /v2/apps/web/tasks",
+                        "DELETE /v2/pods/clock::instances/i-1",
+                        "DELETE /v1/scheduler/task/kill/nightly",
+                        "POST /v2/apps/web/restart",
+                        "POST /v2/pods/clock::restart",
+                        "POST /v2/rollback/web",
+                        "POST /v2/rollback/clock")
+                .forEach(request -> fake.answer(request, 200, "{}"));
+        for (var command : List.of("pause", "resume", "promote")) {
+            fake.answer("POST /v2/deployments/d-service/" + command, 200, "{}")
+                    .answer("POST /v2/deployments/d-pod/" + command, 200, "{}");
+        }
+        return fake;
+    }
+}
