@@ -20,7 +20,9 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Sends each request to one master, without following redirects or repeating writes. */
 final class FaultClient {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** A cut-off standby waits for its leader until the election timeout, which pauses extend to 12.5 seconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
 
     /** A response, with status 0 if none arrived. */
     record Response(int status, String body) {
