@@ -3,7 +3,7 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
-import io.moorage.engine.command.InputAccess;
+import io.moorage.engine.command.tasks.InputAccess;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.Capabilities;
 import io.moorage.link.Frame;

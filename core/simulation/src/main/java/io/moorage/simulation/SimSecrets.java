@@ -7,7 +7,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
-import io.moorage.engine.command.SecretAccess;
+import io.moorage.engine.command.secrets.SecretAccess;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;

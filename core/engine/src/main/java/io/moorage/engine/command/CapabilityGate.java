@@ -56,7 +56,7 @@ public record CapabilityGate(
     }
 
     /** Why the changes do not fit in one registry command with the rest of their batch, if they do not. */
-    Optional<String> batchProblem(List<Change> changes) {
+    public Optional<String> batchProblem(List<Change> changes) {
         long own = 0;
         for (var change : changes) {
             own += change instanceof DurableChange durable ? size.applyAsInt(durable) : 0;
@@ -69,7 +69,7 @@ public record CapabilityGate(
     }
 
     /** Why a change is too large for the registry, if one is. The plugin host has already limited a plugin's writes. */
-    Optional<String> sizeProblem(List<Change> changes) {
+    public Optional<String> sizeProblem(List<Change> changes) {
         for (var change : changes) {
             if (change instanceof DurableChange durable && !(change instanceof DurableChange.PluginEntriesChanged)) {
                 int bytes = size.applyAsInt(durable);
@@ -83,7 +83,7 @@ public record CapabilityGate(
     }
 
     /** Why the agent cannot run the task, if it cannot. */
-    Optional<String> launchProblem(TaskInfo task, LaunchTerms terms, AgentInfo agent) {
+    public Optional<String> launchProblem(TaskInfo task, LaunchTerms terms, AgentInfo agent) {
         var needed = new HashSet<>(required.apply(task));
         needed.addAll(required.apply(terms));
         // The field is old, but an old agent ignores it for a task without an image.

@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ends offers, and says so to all that hold them. */
-final class Rescinds {
+public final class Rescinds {
     private Rescinds() {}
 
-    static void offer(View view, Result.Draft draft, MadeOffer offer, Cause cause) {
+    public static void offer(View view, Result.Draft draft, MadeOffer offer, Cause cause) {
         draft.change(new OfferEnded(offer.id(), Optional.of(OfferEnd.of(cause))));
         offer.offeredTo().forEach(id -> tell(view, draft, offer, id));
     }
 
     /** The framework itself ended it: only the others must be told. */
-    static void ofOthers(View view, Result.Draft draft, MadeOffer offer, FrameworkId frameworkId, Cause cause) {
+    public static void ofOthers(View view, Result.Draft draft, MadeOffer offer, FrameworkId frameworkId, Cause cause) {
         var end = Optional.of(OfferEnd.by(frameworkId, cause))
                 .filter(one -> !offer.sharers().isEmpty());
         draft.change(new OfferEnded(offer.id(), end));
@@ -35,12 +35,12 @@ final class Rescinds {
     }
 
     /** What a framework that does not hear it any more held is free again; what it shared is the others'. */
-    static void silently(View view, Result.Draft draft, FrameworkId frameworkId) {
+    public static void silently(View view, Result.Draft draft, FrameworkId frameworkId) {
         giveUp(view, draft, frameworkId, view.live().offers().offeredTo(frameworkId));
     }
 
     /** The framework itself gives them up: those that it holds end for all, those that it shares stay the others'. */
-    static void giveUp(View view, Result.Draft draft, FrameworkId frameworkId, List<MadeOffer> offers) {
+    public static void giveUp(View view, Result.Draft draft, FrameworkId frameworkId, List<MadeOffer> offers) {
         var left = new ArrayList<Long>();
         for (var offer : offers) {
             if (offer.frameworkId().equals(frameworkId)) {
@@ -55,13 +55,14 @@ final class Rescinds {
     }
 
     /** The framework may have them no more, and is told so; those that it only shared stay the others'. */
-    static void from(View view, Result.Draft draft, FrameworkId frameworkId, List<MadeOffer> offers) {
+    public static void from(View view, Result.Draft draft, FrameworkId frameworkId, List<MadeOffer> offers) {
         giveUp(view, draft, frameworkId, offers);
         offers.forEach(offer -> tell(view, draft, offer, frameworkId));
     }
 
     /** Offers of the agent that have some of these shared volumes, but for those that are over already. */
-    static void holding(View view, Result.Draft draft, LiveAgent agent, Resources volumes, List<MadeOffer> over) {
+    public static void holding(
+            View view, Result.Draft draft, LiveAgent agent, Resources volumes, List<MadeOffer> over) {
         if (!volumes.isEmpty()) {
             view.allocation().offersOf(agent.id()).stream()
                     .filter(offer -> !over.contains(offer)
@@ -70,7 +71,7 @@ final class Rescinds {
         }
     }
 
-    static void offersOf(View view, Result.Draft draft, LiveAgent agent, Cause cause) {
+    public static void offersOf(View view, Result.Draft draft, LiveAgent agent, Cause cause) {
         view.allocation().offersOf(agent.id()).forEach(offer -> offer(view, draft, offer, cause));
     }
 }

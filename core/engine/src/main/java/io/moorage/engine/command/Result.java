@@ -26,23 +26,23 @@ public sealed interface Result {
         private final List<Change> changes = new ArrayList<>();
         private final List<Effect> effects = new ArrayList<>();
 
-        Draft change(Change change) {
+        public Draft change(Change change) {
             changes.add(change);
             return this;
         }
 
-        Draft effect(Effect effect) {
+        public Draft effect(Effect effect) {
             effects.add(effect);
             return this;
         }
 
-        Draft add(Outcome outcome) {
+        public Draft add(Outcome outcome) {
             changes.addAll(outcome.changes());
             effects.addAll(outcome.effects());
             return this;
         }
 
-        Outcome build() {
+        public Outcome build() {
             return new Outcome(changes, effects);
         }
     }

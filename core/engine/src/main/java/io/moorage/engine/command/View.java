@@ -43,7 +43,7 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
         return state.live();
     }
 
-    Epoch epoch() {
+    public Epoch epoch() {
         return live().epoch().orElseThrow(() -> new IllegalStateException("Received a command before BeginEpoch."));
     }
 
@@ -52,38 +52,38 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
     }
 
     /** The agent, if it speaks over that link: what comes over an older one is void. */
-    Optional<LiveAgent> agent(AgentId id, long session) {
+    public Optional<LiveAgent> agent(AgentId id, long session) {
         return agent(id).filter(agent -> agent.session() == session && agent.connected());
     }
 
-    Optional<LiveTask> task(TaskKey key, AgentId agentId) {
+    public Optional<LiveTask> task(TaskKey key, AgentId agentId) {
         return agent(agentId).map(agent -> agent.tasks().get(key));
     }
 
     /** The task, wherever it is. */
-    Optional<LiveTask> task(TaskKey key) {
+    public Optional<LiveTask> task(TaskKey key) {
         return live().framework(key.frameworkId())
                 .flatMap(framework -> Optional.ofNullable(framework.tasks().get(key.taskId())))
                 .flatMap(agentId -> task(key, agentId));
     }
 
     /** The framework, unless it is over. */
-    Optional<DecidedFramework> framework(FrameworkId id) {
+    public Optional<DecidedFramework> framework(FrameworkId id) {
         return decided()
                 .framework(id)
                 .filter(framework -> framework.tornDownAt().isEmpty());
     }
 
     /** The id that the master gives to the framework of that number. */
-    FrameworkId frameworkId(long number) {
+    public FrameworkId frameworkId(long number) {
         return new FrameworkId("%s-F%d".formatted(epoch().clusterId().value(), number));
     }
 
-    boolean connected(FrameworkId id) {
+    public boolean connected(FrameworkId id) {
         return live().framework(id).filter(LiveFramework::connected).isPresent();
     }
 
-    boolean partitionAware(FrameworkId id) {
+    public boolean partitionAware(FrameworkId id) {
         return decided()
                 .framework(id)
                 .filter(framework -> framework.info().partitionAware())
@@ -101,7 +101,7 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
     }
 
     /** Whether the framework subscribed over HTTP and is not a plugin. */
-    boolean usesMesosApi(FrameworkId id) {
+    public boolean usesMesosApi(FrameworkId id) {
         return decided()
                 .framework(id)
                 .filter(framework -> framework.plugin().isEmpty())

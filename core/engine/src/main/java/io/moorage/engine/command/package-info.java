@@ -1,4 +1,7 @@
-/** What is asked of the engine, and one handler for each: a handler takes the view, the command and the time, and returns an outcome or a refusal. */
+/**
+ * The commands of the engine. Each feature has a subpackage with its handlers. A handler takes the view, the command and
+ * the time, and returns an outcome or a refusal.
+ */
 @NullMarked
 package io.moorage.engine.command;
 

@@ -71,7 +71,7 @@ import io.moorage.engine.change.LiveChange.TaskForgotten;
 import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.engine.command.Deadline;
-import io.moorage.engine.command.DrainMoves;
+import io.moorage.engine.command.agents.DrainMoves;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
 import java.time.Duration;

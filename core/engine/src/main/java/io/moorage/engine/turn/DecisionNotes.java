@@ -18,7 +18,7 @@ import io.moorage.engine.change.LiveChange.OfferEnded;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.change.LiveChange.OffersShared;
 import io.moorage.engine.command.Command;
-import io.moorage.engine.command.DeclineHandler;
+import io.moorage.engine.command.scheduler.DeclineHandler;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Effect.SendToFramework;
 import io.moorage.engine.explain.Decision;

@@ -5,7 +5,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.SecretId;
-import io.moorage.engine.command.SecretAccess;
+import io.moorage.engine.command.secrets.SecretAccess;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;

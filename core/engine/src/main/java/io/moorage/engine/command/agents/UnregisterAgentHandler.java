@@ -1,0 +1,31 @@
+package io.moorage.engine.command.agents;
+
+import io.moorage.api.StatusReason;
+import io.moorage.api.scheduler.AgentFate;
+import io.moorage.engine.change.DurableChange.AgentMarkedGone;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.Handler;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.effect.Effect.Note;
+import io.moorage.link.ToAgent;
+import java.time.Instant;
+import java.util.List;
+
+/** Permanently removes an agent at its own request. The agent kills its tasks only after this is committed. */
+public final class UnregisterAgentHandler implements Handler<Command.UnregisterAgent> {
+    @Override
+    public Result handle(View view, Command.UnregisterAgent command, Instant now) {
+        var id = command.agentId();
+        if (view.agent(id, command.session()).isEmpty()) {
+            return Result.Outcome.NOTHING;
+        }
+        var message = "Agent '%s' unregistered.".formatted(id.value());
+        var draft = new Result.Draft();
+        draft.change(new AgentMarkedGone(id, now));
+        var farewell = new Departures.Farewell(
+                List.of(new ToAgent.MarkedGone(message)), message, message, StatusReason.AGENT_REMOVED, AgentFate.GONE);
+        Departures.leave(view, draft, id, farewell, now);
+        return draft.effect(new Note(message)).build();
+    }
+}

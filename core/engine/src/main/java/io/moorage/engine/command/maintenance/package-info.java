@@ -1,0 +1,5 @@
+/** Handles maintenance schedules and inverse offers. */
+@NullMarked
+package io.moorage.engine.command.maintenance;
+
+import org.jspecify.annotations.NullMarked;

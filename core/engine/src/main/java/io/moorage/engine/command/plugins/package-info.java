@@ -1,0 +1,5 @@
+/** Handles the installation and subscription of plugins. */
+@NullMarked
+package io.moorage.engine.command.plugins;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package io.moorage.engine.command.roles;
+
+import io.moorage.api.Role;
+import io.moorage.engine.command.View;
+import java.util.Collection;
+import java.util.Optional;
+
+/** The bound on roles of which operators decide anything. */
+final class DecidedRoles {
+    static final int MAX = 20_000;
+
+    private DecidedRoles() {}
+
+    /** Why no more may join, if these would be too many. */
+    static Optional<String> tooMany(View view, Collection<Role> asked) {
+        var decided = view.decided().roles();
+        long more = asked.stream().filter(role -> !decided.containsKey(role)).count();
+        return decided.size() + more <= MAX
+                ? Optional.empty()
+                : Optional.of(
+                        "Cannot configure more roles (%d requested): %d already have a quota or weight, and the limit is %d. Remove some quotas or weights first."
+                                .formatted(more, decided.size(), MAX));
+    }
+}

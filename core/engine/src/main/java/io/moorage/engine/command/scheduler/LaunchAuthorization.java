@@ -1,0 +1,141 @@
+package io.moorage.engine.command.scheduler;
+
+import io.moorage.api.Role;
+import io.moorage.api.StatusReason;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.SchedulerCall.Convert;
+import io.moorage.api.scheduler.SchedulerCall.Launch;
+import io.moorage.api.scheduler.SchedulerCall.LaunchGroup;
+import io.moorage.api.scheduler.SchedulerCall.Operation;
+import io.moorage.api.tenancy.HostAccess;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.engine.command.Outbox;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.command.tasks.Statuses;
+import io.moorage.engine.state.DecidedFramework;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Applies the launch policy to the operations of one accept. */
+final class LaunchAuthorization {
+    private final View view;
+    private final Result.Draft draft;
+    private final SchedulerCallHandler.Caller caller;
+    private final Role role;
+    private final Set<String> exempt;
+    private final Instant now;
+    private final Requester requester;
+
+    LaunchAuthorization(
+            View view,
+            Result.Draft draft,
+            SchedulerCallHandler.Caller caller,
+            Role role,
+            Optional<Set<String>> declared,
+            Instant now) {
+        this.view = view;
+        this.draft = draft;
+        this.caller = caller;
+        this.role = role;
+        this.exempt = declared.orElse(Set.of());
+        this.now = now;
+        var listed = Requester.of(caller.confinedTo(), view.config().launchPolicy());
+        boolean unchecked = declared.isEmpty()
+                && view.framework(caller.frameworkId())
+                        .filter(DecidedFramework::servesTenants)
+                        .isPresent();
+        requester = unchecked && listed.rules(role).isEmpty()
+                ? Requester.of(List.of(), restrictingTenants(view, role))
+                : listed;
+    }
+
+    /** Returns the allowed operations with default users filled in, and reports TASK_ERROR for the other tasks. */
+    List<Operation> filter(List<Operation> operations) {
+        if (requester.rules(role).isEmpty()) {
+            return operations;
+        }
+        return operations.stream()
+                .<Operation>flatMap(operation -> switch (operation) {
+                    case Convert convert -> Stream.of(convert);
+                    case Launch launch -> Stream.of(allowedTasks(launch));
+                    case LaunchGroup group -> allowedGroup(group).stream();
+                })
+                .toList();
+    }
+
+    /** The submitter of a plugin's task is unknown, so the role is restricted if any tenant could have used it. */
+    private static LaunchPolicy restrictingTenants(View view, Role role) {
+        var policy = view.config().launchPolicy();
+        var roles = new HashMap<Role, LaunchRules>();
+        view.decided().tokens().values().stream()
+                .filter(token -> !token.readOnly())
+                .flatMap(token -> token.roles().stream())
+                .filter(role::within)
+                .forEach(tenant ->
+                        Requester.of(List.of(tenant), policy).rules(role).ifPresent(rules -> roles.put(tenant, rules)));
+        return new LaunchPolicy(roles, Optional.empty(), false);
+    }
+
+    private boolean isExempt(TaskInfo task) {
+        return !exempt.isEmpty() && HostAccess.of(role, task).allMatch(exempt::contains);
+    }
+
+    private Launch allowedTasks(Launch launch) {
+        var allowed = new ArrayList<TaskInfo>();
+        for (var given : launch.tasks()) {
+            if (isExempt(given)) {
+                allowed.add(given);
+                continue;
+            }
+            var task = requester.withDefaultUser(role, given);
+            requester
+                    .violation(role, task)
+                    .ifPresentOrElse(
+                            message -> reject(task, StatusReason.TASK_UNAUTHORIZED, message), () -> allowed.add(task));
+        }
+        return new Launch(allowed);
+    }
+
+    private Optional<LaunchGroup> allowedGroup(LaunchGroup group) {
+        var given = group.tasks().stream()
+                .map(task ->
+                        task.toBuilder().executor(Optional.of(group.executor())).build())
+                .toList();
+        if (given.stream().allMatch(this::isExempt)) {
+            return Optional.of(group);
+        }
+        var members = given.stream()
+                .map(task -> requester.withDefaultUser(role, task))
+                .toList();
+        var violation = members.stream()
+                .flatMap(task -> requester.violation(role, task).stream())
+                .findFirst();
+        if (violation.isPresent()) {
+            members.forEach(task -> reject(task, StatusReason.TASK_GROUP_UNAUTHORIZED, violation.get()));
+            return Optional.empty();
+        }
+        var executor = members.stream().findFirst().flatMap(TaskInfo::executor).orElse(group.executor());
+        return Optional.of(new LaunchGroup(
+                executor,
+                group.tasks().stream()
+                        .map(task -> requester.withDefaultUser(role, task))
+                        .toList()));
+    }
+
+    private void reject(TaskInfo task, StatusReason reason, String message) {
+        Outbox.update(
+                view,
+                draft,
+                caller.frameworkId(),
+                Statuses.of(task.taskId(), TaskState.TASK_ERROR, reason, message, Optional.of(task.agentId()), now));
+    }
+}

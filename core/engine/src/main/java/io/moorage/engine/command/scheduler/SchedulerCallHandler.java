@@ -1,0 +1,129 @@
+package io.moorage.engine.command.scheduler;
+
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.InverseOfferStatus;
+import io.moorage.api.PluginId;
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerCall.Accept;
+import io.moorage.api.scheduler.SchedulerCall.AcceptInverseOffers;
+import io.moorage.api.scheduler.SchedulerCall.Acknowledge;
+import io.moorage.api.scheduler.SchedulerCall.AcknowledgeOperationStatus;
+import io.moorage.api.scheduler.SchedulerCall.CancelTimer;
+import io.moorage.api.scheduler.SchedulerCall.Decline;
+import io.moorage.api.scheduler.SchedulerCall.DeclineInverseOffers;
+import io.moorage.api.scheduler.SchedulerCall.Delete;
+import io.moorage.api.scheduler.SchedulerCall.Kill;
+import io.moorage.api.scheduler.SchedulerCall.Put;
+import io.moorage.api.scheduler.SchedulerCall.Reconcile;
+import io.moorage.api.scheduler.SchedulerCall.ReconcileOperations;
+import io.moorage.api.scheduler.SchedulerCall.Respond;
+import io.moorage.api.scheduler.SchedulerCall.Revive;
+import io.moorage.api.scheduler.SchedulerCall.SetTimer;
+import io.moorage.api.scheduler.SchedulerCall.Suppress;
+import io.moorage.api.scheduler.SchedulerCall.UpdateFramework;
+import io.moorage.engine.change.LiveChange.AskedAgain;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.command.maintenance.InverseOfferAnswers;
+import io.moorage.engine.command.tasks.AcknowledgeHandler;
+import io.moorage.engine.command.tasks.ExecutorHandler;
+import io.moorage.engine.command.tasks.KillHandler;
+import io.moorage.engine.command.tasks.OperationStatuses;
+import io.moorage.engine.command.tasks.ReconcileHandler;
+import io.moorage.engine.effect.Effect;
+import io.moorage.link.ToAgent;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Decides one call of a scheduler against what the calls before it made. */
+public final class SchedulerCallHandler {
+    private final StoredWorkloads stored = new StoredWorkloads();
+    private final AcceptHandler accept = new AcceptHandler(stored);
+    private final DeclineHandler decline = new DeclineHandler();
+    private final KillHandler kill = new KillHandler();
+    private final AcknowledgeHandler acknowledge = new AcknowledgeHandler();
+    private final ReconcileHandler reconcile = new ReconcileHandler();
+    private final SuppressionHandler suppression = new SuppressionHandler();
+    private final UpdateFrameworkHandler updateFramework = new UpdateFrameworkHandler();
+
+    /**
+     * Who speaks.
+     *
+     * @param plugin absent for a framework that speaks over a stream of its own: it has nothing to keep or to be woken for here
+     * @param faults of tasks that ask for what there is not, each with a sentence
+     */
+    public record Caller(
+            FrameworkId frameworkId,
+            Incarnation incarnation,
+            Optional<PluginId> plugin,
+            Map<TaskId, String> faults,
+            List<Role> confinedTo) {}
+
+    public Result.Outcome handle(View view, Caller caller, SchedulerCall call, Instant now) {
+        var frameworkId = caller.frameworkId();
+        return switch (call) {
+            case Accept c -> answered(view, frameworkId, accept.handle(view, caller, c, now));
+            case Decline c -> answered(view, frameworkId, decline.handle(view, frameworkId, c, now));
+            case AcceptInverseOffers c ->
+                InverseOfferAnswers.answer(
+                        view, frameworkId, c.inverseOfferIds(), InverseOfferStatus.ACCEPT, c.filters(), now);
+            case DeclineInverseOffers c ->
+                InverseOfferAnswers.answer(
+                        view, frameworkId, c.inverseOfferIds(), InverseOfferStatus.DECLINE, c.filters(), now);
+            case Suppress c -> suppression.suppress(view, frameworkId, c);
+            case Revive c -> suppression.revive(view, frameworkId, c);
+            case UpdateFramework c -> updateFramework.handle(view, frameworkId, c);
+            case SchedulerCall.ShutdownExecutor c ->
+                ExecutorHandler.forward(
+                        view, c.agentId(), new ExecutorKey(frameworkId, c.executorId()), ToAgent.ShutdownExecutor::new);
+            case SchedulerCall.MessageExecutor c ->
+                ExecutorHandler.forward(
+                        view,
+                        c.agentId(),
+                        new ExecutorKey(frameworkId, c.executorId()),
+                        key -> new ToAgent.MessageExecutor(key, c.data()));
+            case Kill c -> kill.handle(view, frameworkId, c, now);
+            case Acknowledge c -> acknowledge.handle(view, frameworkId, c);
+            case AcknowledgeOperationStatus c -> OperationStatuses.acknowledge(view, frameworkId, c);
+            case ReconcileOperations c -> OperationStatuses.reconcile(view, frameworkId, c);
+            case Reconcile c -> reconcile.handle(view, frameworkId, c, now);
+            case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch
+            case Delete c -> Result.Outcome.NOTHING;
+            case SetTimer c ->
+                ofPlugin(caller, id -> draft().effect(new Effect.SetTimer(id, caller.incarnation(), c.name(), c.at())));
+            case CancelTimer c ->
+                ofPlugin(caller, id -> draft().effect(new Effect.CancelTimer(id, caller.incarnation(), c.name())));
+            case SchedulerCall.Io c ->
+                ofPlugin(caller, id -> draft().effect(new Effect.PluginIo(id, caller.incarnation(), c.call())));
+            case SchedulerCall.DeclareStored c ->
+                ofPlugin(caller, id -> stored.declare(view, id, caller.incarnation(), c.access()));
+            case Respond c ->
+                ofPlugin(caller, id -> draft().effect(new Effect.SendResponse(c.requestId(), c.response())));
+        };
+    }
+
+    /** Whoever answers offers is asked like all others, whatever it left unanswered before. */
+    private static Result.Outcome answered(View view, FrameworkId frameworkId, Result.Outcome outcome) {
+        var silent = view.allocation().silentRoles(frameworkId);
+        return silent.isEmpty()
+                ? outcome
+                : draft().add(outcome)
+                        .change(new AskedAgain(frameworkId, silent))
+                        .build();
+    }
+
+    private static Result.Draft draft() {
+        return new Result.Draft();
+    }
+
+    private static Result.Outcome ofPlugin(Caller caller, Function<PluginId, Result.Draft> made) {
+        return caller.plugin().map(made).map(Result.Draft::build).orElse(Result.Outcome.NOTHING);
+    }
+}

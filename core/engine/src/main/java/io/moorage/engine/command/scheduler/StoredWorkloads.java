@@ -1,0 +1,48 @@
+package io.moorage.engine.command.scheduler;
+
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.PolicyExemption;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides which launches of a plugin are exempt from the launch policy because their workloads predate it. */
+final class StoredWorkloads {
+    private record Declaration(Incarnation incarnation, Set<String> exempt) {}
+
+    /** Also kept here, because the registry cannot store an exemption while a master lacks the capability. */
+    private final Map<PluginId, Declaration> declarations = new HashMap<>();
+
+    Result.Draft declare(View view, PluginId plugin, Incarnation incarnation, List<String> access) {
+        var policy = view.config().launchPolicy();
+        var recorded = view.decided().plugin(plugin).exemption();
+        var exempt = new TreeSet<>(policy.enforceStored() ? List.<String>of() : access);
+        recorded.filter(old -> old.policy().equals(policy.fingerprint()))
+                .ifPresent(old -> exempt.retainAll(Set.copyOf(old.access())));
+        declarations.put(plugin, new Declaration(incarnation, exempt));
+
+        var change = new DurableChange.PluginExempted(
+                plugin, new PolicyExemption(policy.fingerprint(), List.copyOf(exempt)));
+        // A cluster that never had a policy writes nothing, so it can still roll back.
+        boolean changed =
+                recorded.map(old -> !old.equals(change.exemption())).orElse(!policy.equals(LaunchPolicy.NONE));
+        var draft = new Result.Draft();
+        return changed && view.capabilities().registryProblem(List.of(change)).isEmpty() ? draft.change(change) : draft;
+    }
+
+    /** Returns the caller's exempt access, or empty if it has not declared its stored workloads. */
+    Optional<Set<String>> exempt(SchedulerCallHandler.Caller caller) {
+        return caller.plugin()
+                .map(declarations::get)
+                .filter(declared -> declared.incarnation().equals(caller.incarnation()))
+                .map(Declaration::exempt);
+    }
+}

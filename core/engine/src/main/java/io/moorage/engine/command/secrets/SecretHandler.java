@@ -1,0 +1,44 @@
+package io.moorage.engine.command.secrets;
+
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.effect.RefusalCode;
+
+/** Stores and removes encrypted secrets. */
+public final class SecretHandler {
+    static final int PER_ROLE_MAX = 1_000;
+    static final int COUNT_MAX = 20_000;
+    static final long BYTES_MAX = 32L << 20;
+
+    private SecretHandler() {}
+
+    public static Result set(View view, Command.SetSecret command) {
+        var secret = command.secret();
+        var stored = view.decided().secrets();
+        if (command.replaces().isPresent() && !command.replaces().get().equals(stored.get(secret.id()))) {
+            return new Result.Refusal(
+                    RefusalCode.CALLER_STALE, "Cannot replace %s: it has changed.".formatted(secret.id()));
+        }
+        var after = stored.plus(secret.id(), secret).values();
+        long inRole = after.stream()
+                .filter(one -> one.id().role().equals(secret.id().role()))
+                .count();
+        long bytes = after.stream().mapToLong(one -> one.ciphertext().length()).sum();
+        if (inRole > PER_ROLE_MAX || after.size() > COUNT_MAX || bytes > BYTES_MAX) {
+            return new Result.Refusal(
+                    RefusalCode.CALLER_INVALID,
+                    "Cannot set %s: the limit is %d secrets per role, and %d secrets or %d MiB in total. Remove unused secrets."
+                            .formatted(secret.id(), PER_ROLE_MAX, COUNT_MAX, BYTES_MAX >> 20));
+        }
+        return new Result.Draft().change(new DurableChange.SecretSet(secret)).build();
+    }
+
+    public static Result remove(View view, SecretId id) {
+        return view.decided().secrets().containsKey(id)
+                ? new Result.Draft().change(new DurableChange.SecretRemoved(id)).build()
+                : new Result.Refusal(RefusalCode.CALLER_NOT_FOUND, "There is no %s.".formatted(id));
+    }
+}

@@ -1,0 +1,5 @@
+/** Handles stored secrets. */
+@NullMarked
+package io.moorage.engine.command.secrets;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Handles status updates, kills and reconciliation. */
+@NullMarked
+package io.moorage.engine.command.tasks;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package io.moorage.engine.command.tokens;
+
+import io.moorage.engine.change.DurableChange.TokenRevoked;
+import io.moorage.engine.command.Command.RevokeToken;
+import io.moorage.engine.command.Handler;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.effect.Effect.Note;
+import io.moorage.engine.effect.RefusalCode;
+import java.time.Instant;
+
+/** Lets nobody in by a token any more. */
+public final class RevokeTokenHandler implements Handler<RevokeToken> {
+    @Override
+    public Result handle(View view, RevokeToken command, Instant now) {
+        var token = view.decided().tokens().get(command.id());
+        if (token == null) {
+            return new Result.Refusal(
+                    RefusalCode.CALLER_NOT_FOUND,
+                    "Cannot revoke token '%s': it does not exist, has expired or was already revoked. List the tokens to find a valid ID."
+                            .formatted(command.id()));
+        }
+        return new Result.Draft()
+                .change(new TokenRevoked(token.id()))
+                .effect(new Note("An operator revoked token '%s' of '%s'.".formatted(token.id(), token.principal())))
+                .build();
+    }
+}

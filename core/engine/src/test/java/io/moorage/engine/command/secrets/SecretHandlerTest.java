@@ -1,0 +1,51 @@
+package io.moorage.engine.command.secrets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Blob;
+import io.moorage.api.Role;
+import io.moorage.engine.change.SecretId;
+import io.moorage.engine.change.StoredSecret;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.scene.Scene;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SecretHandlerTest {
+    private final Scene scene = new Scene();
+
+    @Test
+    void shouldNotLetAReencryptionUndoAChange() {
+        set(secret("a", 1), Optional.empty());
+        set(secret("a", 2), Optional.empty());
+
+        assertThat(set(secret("a", 3), Optional.of(secret("a", 1)))).isInstanceOf(Effect.Refuse.class);
+
+        scene.takeOver();
+        assertThat(scene.state().decided().secrets().values()).containsExactly(secret("a", 2));
+    }
+
+    @Test
+    void shouldOnlyReplaceSecretsOfAFullRole() {
+        for (int i = 0; i < SecretHandler.PER_ROLE_MAX; i++) {
+            assertThat(set(secret("s" + i, 1), Optional.empty())).isInstanceOf(Effect.Confirm.class);
+        }
+
+        assertThat(set(secret("more", 1), Optional.empty()).toString()).contains("1000 secrets per role");
+        assertThat(set(secret("s0", 2), Optional.empty())).isInstanceOf(Effect.Confirm.class);
+        assertThat(set(secret("s0", (int) SecretHandler.BYTES_MAX), Optional.empty()))
+                .isInstanceOf(Effect.Refuse.class);
+    }
+
+    private Effect set(StoredSecret secret, Optional<StoredSecret> replaces) {
+        scene.submit(new Command.SetSecret(new Ticket(1), secret, replaces));
+        return scene.answers().getLast();
+    }
+
+    private static StoredSecret secret(String name, int bytes) {
+        return new StoredSecret(new SecretId(Role.DEFAULT, name), "key", Blob.of(new byte[bytes]), Instant.EPOCH);
+    }
+}
