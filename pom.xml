@@ -50,6 +50,7 @@
     <module>core/ui</module>
     <module>core/master</module>
     <module>core/cli</module>
+    <module>core/server</module>
     <module>distribution/benchmarks</module>
     <module>distribution/end-to-end</module>
     <module>distribution/browser-tests</module>

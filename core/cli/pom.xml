@@ -10,7 +10,7 @@
   </parent>
   <artifactId>moorage-cli</artifactId>
   <name>Moorage :: Command line</name>
-  <description>The verbs of moor: those that speak to a master over HTTP, and those that are a master, an agent or both.</description>
+  <description>The entry point of moor, and the commands that call a master over HTTP.</description>
 
   <dependencies>
     <dependency>
@@ -20,27 +20,37 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-master</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-agent-daemon</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-agent-runtime</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-agent-keeper</artifactId>
+      <artifactId>moorage-codec</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-discovery</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-endpoints</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-engine</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-hosting</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-trust</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-workload</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -56,54 +66,6 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- Not on the class path: tests run their zips, and this only builds them first. -->
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-cron</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-batch</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-engines</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-example-scheduler</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-bin-packing-allocator</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
@@ -111,4 +73,22 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Terminal and FakeMaster, for the tests of core/server. -->
+            <id>test-fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -171,7 +171,7 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-cli</artifactId>
+      <artifactId>moorage-server</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

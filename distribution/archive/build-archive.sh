@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Packs the release archive: the launcher, what it runs, what plugins are built against, a Java runtime, the examples. The same commit, JDK and tar give the
 # same bytes.
-# Usage: build-archive.sh [FOLDER [OUTPUT_DIRECTORY]]      FOLDER has moor.jar, lib, plugins and maven; distribution/launcher/target unless said
+# Usage: build-archive.sh [FOLDER [OUTPUT_DIRECTORY]]      FOLDER has moor.jar, lib, bench, plugins and maven; distribution/launcher/target unless said
 set -euo pipefail
 export LC_ALL=C
 
@@ -16,7 +16,7 @@ built=${1:-$root/distribution/launcher/target}
 target=${2:-$here/target}
 
 [ "$(uname -s)" = Linux ] || fail "Cannot build the archive on $(uname -s): its Java runtime must be linked on Linux."
-[ -d "$built/plugins" ] || fail "'$built' holds no build. Run ./moor dist, which builds first."
+[ -d "$built/bench" ] || fail "'$built' holds no complete build. Run ./moor dist, which builds first."
 
 case $(uname -m) in
   x86_64) cpu=x64 ;;
@@ -36,7 +36,7 @@ mkdir -p "$target/content/$name/clients"
 cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
   "$target/content/$name/clients"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/examples" "$root/docs" \
-  "$built/moor.jar" "$built/lib" "$built/plugins" "$built/maven" "$here/target/runtime" "$target/content/$name"
+  "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" "$here/target/runtime" "$target/content/$name"
 # The manual refers to these sources by their path in a checkout.
 for example in plugins/example-scheduler plugins/example-crew; do
   mkdir "$target/content/$name/$example"

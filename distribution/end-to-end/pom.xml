@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-cli</artifactId>
+      <artifactId>moorage-server</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -73,6 +73,7 @@ assemble() {
   printf 'root:x:0:\n' >"$context/rootfs/etc/group"
   printf 'hosts: files dns\n' >"$context/rootfs/etc/nsswitch.conf"
   cp -R "$launcher/moor.jar" "$launcher/lib" "$launcher/plugins" "$context/rootfs/opt/moorage/"
+  [ ! -d "$launcher/bench" ] || cp -R "$launcher/bench" "$context/rootfs/opt/moorage/"
   cp -R "$runtime" "$context/rootfs/opt/moorage/runtime"
   cp "$here/Dockerfile" "$context/Dockerfile"
 }

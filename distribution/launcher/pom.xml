@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-cli</artifactId>
+      <artifactId>moorage-server</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- Not on the class path: with what it needs of ours it goes into target/maven, against which plugins are built. -->
@@ -289,8 +289,35 @@
           <groupId>io.moorage</groupId>
           <artifactId>moorage-benchmarks</artifactId>
           <version>${project.version}</version>
+          <scope>provided</scope>
         </dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The jars that only "moor bench" loads. -->
+                <id>copy-benchmarks</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>provided</includeScope>
+                  <includeTypes>jar</includeTypes>
+                  <includeGroupIds>io.moorage,org.quartz-scheduler</includeGroupIds>
+                  <excludeArtifactIds>moorage-plugin-testkit</excludeArtifactIds>
+                  <outputDirectory>${project.build.directory}/bench</outputDirectory>
+                  <overWriteSnapshots>true</overWriteSnapshots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -80,7 +80,7 @@ keep_built() {
   name=app-$(date +%Y%m%d-%H%M%S)-$$
   mkdir "$root/.build/$name"
   cp -R "$root/distribution/launcher/target/moor.jar" "$root/distribution/launcher/target/lib" "$root/.build/$name/"
-  for directory in plugins maven; do
+  for directory in plugins maven bench; do
     if [ -d "$root/distribution/launcher/target/$directory" ]; then
       cp -R "$root/distribution/launcher/target/$directory" "$root/.build/$name/"
     fi
@@ -134,7 +134,7 @@ compile() {
   # The stamp predates the build, so that an edit during the build triggers another.
   echo "$1" >"$root/.build/stamp.new"
   # Maven would leave unused dependencies, and the plugins and jars of another version.
-  rm -rf "$root/distribution/launcher/target"/{lib,plugins,maven}
+  rm -rf "$root/distribution/launcher/target"/{lib,bench,plugins,maven}
   package_module "${arguments[@]}"
   keep_built
   mv "$root/.build/stamp.new" "$root/.build/stamp"

@@ -3,36 +3,25 @@ package io.moorage.cli;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
-import io.moorage.cli.backup.BackupVerb;
-import io.moorage.cli.backup.RestoreVerb;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Failures;
+import io.moorage.cli.command.FlagSources;
 import io.moorage.cli.events.EventsVerb;
 import io.moorage.cli.explain.ExplainVerb;
 import io.moorage.cli.frameworks.FrameworksVerb;
 import io.moorage.cli.help.CommandOverview;
-import io.moorage.cli.host.ConfigFile;
 import io.moorage.cli.maintenance.MaintenanceVerb;
 import io.moorage.cli.membership.ClusterVerb;
 import io.moorage.cli.membership.MastersVerb;
-import io.moorage.cli.mesos.MesosArguments;
-import io.moorage.cli.plugins.PluginVerb;
 import io.moorage.cli.roles.PriorityVerb;
 import io.moorage.cli.roles.QuotaVerb;
 import io.moorage.cli.roles.ReserveVerb;
 import io.moorage.cli.roles.WeightVerb;
 import io.moorage.cli.secrets.SecretVerb;
-import io.moorage.cli.server.AgentVerb;
-import io.moorage.cli.server.DoctorVerb;
-import io.moorage.cli.server.DownVerb;
-import io.moorage.cli.server.MasterVerb;
-import io.moorage.cli.server.ProxyVerb;
-import io.moorage.cli.server.UpVerb;
 import io.moorage.cli.tasks.ExecVerb;
 import io.moorage.cli.tasks.LogsVerb;
 import io.moorage.cli.tasks.TopVerb;
-import io.moorage.cli.tokens.TokenVerb;
 import io.moorage.cli.usage.UsageVerb;
 import io.moorage.cli.volumes.VolumeVerb;
 import io.moorage.cli.workload.DescribeVerb;
@@ -57,7 +46,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
+import java.util.Objects;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -72,11 +61,8 @@ public final class Moor {
     /** Each also needs a line in {@code help/commands.txt}. */
     private static final Map<String, Function<Surroundings, Object>> VERBS = verbs();
 
-    /** Those that take Mesos' own flags, too. */
-    private static final List<String> MESOS_VERBS = List.of("master", "agent");
-
-    /** Those that take a config file. */
-    private static final List<String> HOST_VERBS = List.of("up", "master", "agent");
+    /** The commands that run plugins, which need the host's certificates and time zones. */
+    private static final List<String> PLUGIN_HOSTS = List.of("up", "master", "agent", "plugin");
 
     @Option(
             names = {"-h", "--help"},
@@ -87,8 +73,7 @@ public final class Moor {
     private Moor() {}
 
     public static void main(String[] args) {
-        // These run plugins. Client commands skip the cost.
-        if (args.length > 0 && (HOST_VERBS.contains(args[0]) || args[0].equals("plugin"))) {
+        if (args.length > 0 && PLUGIN_HOSTS.contains(args[0])) {
             HostCertificates.install();
             HostTimeZones.install();
         }
@@ -106,29 +91,25 @@ public final class Moor {
     }
 
     private static int execute(Surroundings surroundings, String... given) {
-        String[] args = given.length > 0 && MESOS_VERBS.contains(given[0])
-                ? MesosArguments.translate(surroundings, given)
-                : given;
+        String[] args = given.length == 0 ? new String[] {"help"} : given;
         if (args.length > 1 && args[0].equals("batch") && args[1].equals("run")) {
             // It has its own options, whereas the other actions of 'batch' are positional arguments.
             args = Arrays.copyOfRange(args, 1, args.length);
             args[0] = BATCH_RUN;
         }
-        CommandLine line = commandLine(surroundings.withArguments(args), args);
-        return line.execute(args.length == 0 ? new String[] {"help"} : args);
+        CommandLine line = commandLine(surroundings.withArguments(args), args[0]);
+        CommandLine command = line.getSubcommands().get(args[0]);
+        return line.execute(
+                command != null && command.getCommand() instanceof FlagSources sources
+                        ? sources.prepare(command, args)
+                        : args);
     }
 
     /** With the one verb that is asked for, because describing all of them costs more time than most verbs take. */
-    private static CommandLine commandLine(Surroundings surroundings, String... args) {
+    private static CommandLine commandLine(Surroundings surroundings, String asked) {
         var line = new CommandLine(new Moor());
-        String asked = args.length == 0 ? "help" : args[0];
-        Function<Surroundings, Object> verb = VERBS.get(asked);
-        if (verb != null && !asked.equals("help")) {
-            var described = new CommandLine(verb.apply(surroundings));
-            line.addSubcommand(asked, described);
-            if (HOST_VERBS.contains(asked)) {
-                ConfigFile.apply(described, warning -> Failures.warn(warning, surroundings), args);
-            }
+        if (isInstalled(asked) && !asked.equals("help")) {
+            line.addSubcommand(asked, command(asked, surroundings));
         } else {
             commands(surroundings).forEach(line::addSubcommand);
             CommandOverview.install(line);
@@ -145,23 +126,35 @@ public final class Moor {
     }
 
     /** Returns all commands by name. */
-    static Map<String, CommandLine> commands(Surroundings surroundings) {
+    public static Map<String, CommandLine> commands(Surroundings surroundings) {
         var commands = new LinkedHashMap<String, CommandLine>();
-        VERBS.forEach((name, make) -> commands.put(name, new CommandLine(make.apply(surroundings))));
+        names().forEach(name -> commands.put(name, command(name, surroundings)));
         return commands;
+    }
+
+    private static CommandLine command(String name, Surroundings surroundings) {
+        return new CommandLine(Objects.requireNonNull(VERBS.get(name)).apply(surroundings));
+    }
+
+    private static List<String> names() {
+        return VERBS.keySet().stream().filter(Moor::isInstalled).toList();
+    }
+
+    private static boolean isInstalled(String name) {
+        return VERBS.get(name) instanceof ExternalCommand external ? external.isInstalled() : VERBS.containsKey(name);
     }
 
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {
         var spec = wrong.getCommandLine().getCommandSpec();
         boolean known = spec.parent() != null;
-        String message = ConfigFile.origin(wrong) + wrong.getMessage();
+        String message = (spec.userObject() instanceof FlagSources sources ? sources.origin(wrong) : "") + wrong.getMessage();
         var failed = FailedException.usage(
                 known
                         ? "Invalid arguments for '%s'.".formatted(spec.qualifiedName())
                         : "Unknown command '%s'.".formatted(args[0]),
                 known
                         ? message + (message.endsWith(".") ? "" : ".")
-                        : "Available commands: " + String.join(", ", VERBS.keySet()),
+                        : "Available commands: " + String.join(", ", names()),
                 "Run '%s' for usage.".formatted(known ? spec.qualifiedName() + " --help" : "moor help"));
         return Failures.print(failed, List.of(args).contains("json"), surroundings)
                 .code();
@@ -208,7 +201,7 @@ public final class Moor {
         verbs.put("batch", BatchVerb::new);
         verbs.put(BATCH_RUN, BatchRunVerb::new);
         verbs.put("events", EventsVerb::new);
-        verbs.put("plugin", PluginVerb::new);
+        verbs.put("plugin", new ExternalCommand("io.moorage.server.plugins.PluginVerb"));
         verbs.put("frameworks", FrameworksVerb::new);
         verbs.put("agents", AgentsVerb::new);
         verbs.put("masters", MastersVerb::new);
@@ -223,21 +216,20 @@ public final class Moor {
         verbs.put("quota", QuotaVerb::new);
         verbs.put("weight", WeightVerb::new);
         verbs.put("priority", PriorityVerb::new);
-        verbs.put("token", TokenVerb::new);
+        verbs.put("token", new ExternalCommand("io.moorage.server.tokens.TokenVerb"));
         verbs.put("secret", SecretVerb::new);
         verbs.put("cluster", ClusterVerb::new);
-        verbs.put("backup", BackupVerb::new);
-        verbs.put("restore", RestoreVerb::new);
-        verbs.put("doctor", DoctorVerb::new);
-        verbs.put("up", UpVerb::new);
-        verbs.put("down", DownVerb::new);
-        verbs.put("master", MasterVerb::new);
-        verbs.put("agent", AgentVerb::new);
-        verbs.put("proxy", ProxyVerb::new);
+        verbs.put("backup", new ExternalCommand("io.moorage.server.backup.BackupVerb"));
+        verbs.put("restore", new ExternalCommand("io.moorage.server.backup.RestoreVerb"));
+        verbs.put("doctor", new ExternalCommand("io.moorage.server.doctor.DoctorVerb"));
+        verbs.put("up", new ExternalCommand("io.moorage.server.up.UpVerb"));
+        verbs.put("down", new ExternalCommand("io.moorage.server.up.DownVerb"));
+        verbs.put("master", new ExternalCommand("io.moorage.server.master.MasterVerb"));
+        verbs.put("agent", new ExternalCommand("io.moorage.server.agent.AgentVerb"));
+        verbs.put("proxy", new ExternalCommand("io.moorage.server.discovery.ProxyVerb"));
         verbs.put("completion", CompletionVerb::new);
         verbs.put("version", VersionVerb::new);
-        ServiceLoader.load(MoreVerbs.class)
-                .forEach(more -> more.verbs().forEach((name, make) -> verbs.put(name, make::apply)));
+        verbs.put("bench", new ExternalCommand("io.moorage.benchmarks.BenchVerb"));
         verbs.put("help", surroundings -> new CommandLine.HelpCommand());
         return verbs;
     }

@@ -3,8 +3,8 @@ package io.moorage.cli;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.command.Verb;
-import io.moorage.cli.host.HostVersion;
 import picocli.CommandLine.Command;
 
 @Command(name = "version", description = "Print the Moorage version.")

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -20,7 +18,6 @@ import java.util.concurrent.Executors;
 
 /** A master that answers what was recorded of a real one, and remembers what it was asked. */
 public final class FakeMaster implements AutoCloseable {
-    private static final Path RECORDED = Path.of("src/test/resources/recorded");
 
     private record Reply(int status, String type, String body) {}
 
@@ -45,8 +42,10 @@ public final class FakeMaster implements AutoCloseable {
         answer("GET /moorage/v1/ready", 200, "{}");
     }
 
-    static String recorded(String file) throws IOException {
-        return Files.readString(RECORDED.resolve(file));
+    public static String recorded(String file) throws IOException {
+        try (var in = FakeMaster.class.getResourceAsStream("/recorded/" + file)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /** What a request is answered, without its query; of several answers the last one stays. */
@@ -70,7 +69,7 @@ public final class FakeMaster implements AutoCloseable {
     }
 
     /** Method, path and query of each request. */
-    List<String> requests() {
+    public List<String> requests() {
         return List.copyOf(requests);
     }
 

@@ -35,7 +35,7 @@ public record Terminal(Path home, Map<String, String> environment) {
     }
 
     /** A client of the master that the last {@code up} here left its address of. */
-    MasterClient master() {
+    public MasterClient master() {
         var current = new Properties();
         try (var reader = Files.newBufferedReader(home.resolve(".moor/current"))) {
             current.load(reader);

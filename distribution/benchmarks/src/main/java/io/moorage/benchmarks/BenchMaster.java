@@ -4,7 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.host.Background;
+import io.moorage.server.process.Background;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;

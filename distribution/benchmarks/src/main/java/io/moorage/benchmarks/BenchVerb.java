@@ -51,7 +51,7 @@ public final class BenchVerb implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
-    BenchVerb(Surroundings surroundings) {
+    public BenchVerb(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
 

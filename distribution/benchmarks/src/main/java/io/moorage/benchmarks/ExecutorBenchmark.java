@@ -3,6 +3,7 @@ package io.moorage.benchmarks;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,8 +37,11 @@ record ExecutorBenchmark(BenchCluster cluster, Report report) {
     }
 
     private static Message executor() {
-        var classPath = Stream.of(System.getProperty("java.class.path").split(":", -1))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+        var benchmarks = BenchExecutor.class.getProtectionDomain().getCodeSource().getLocation();
+        var classPath = Stream.concat(
+                        Stream.of(System.getProperty("java.class.path").split(":", -1)).map(Path::of),
+                        Stream.of(Path.of(URI.create(benchmarks.toString()))))
+                .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(":"));
         var command = WireFramework.builder("CommandInfo")
                 .set("shell", false)

@@ -1,6 +1,6 @@
 package io.moorage.benchmarks;
 
-import io.moorage.cli.host.RuntimeChoice;
+import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package io.moorage.benchmarks;
 
-import io.moorage.cli.host.StartCache;
+import io.moorage.server.process.StartCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

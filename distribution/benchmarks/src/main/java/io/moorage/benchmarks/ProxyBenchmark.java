@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.host.Background;
+import io.moorage.server.process.Background;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.io.IOException;

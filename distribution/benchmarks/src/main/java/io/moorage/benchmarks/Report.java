@@ -3,7 +3,7 @@ package io.moorage.benchmarks;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.host.HostVersion;
+import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.text.Table;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;

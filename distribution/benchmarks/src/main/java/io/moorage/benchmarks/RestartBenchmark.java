@@ -1,7 +1,7 @@
 package io.moorage.benchmarks;
 
 import io.moorage.cli.client.Json;
-import io.moorage.cli.host.RuntimeChoice;
+import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.IntStream;

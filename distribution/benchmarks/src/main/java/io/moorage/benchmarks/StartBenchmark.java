@@ -1,6 +1,6 @@
 package io.moorage.benchmarks;
 
-import io.moorage.cli.host.RuntimeChoice;
+import io.moorage.server.agent.RuntimeChoice;
 
 /** How long {@code up} takes until it is ready, on new data and on data that it wrote before. Leaves it running. */
 record StartBenchmark(BenchCluster cluster, Report report) {

@@ -5,6 +5,7 @@ import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
+import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.MesosDuration;
 import io.vertx.core.net.KeyCertOptions;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.moorage.cli.events;
 
-import io.moorage.master.changes.Notice;
+import io.moorage.engine.notice.Notice;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.moorage.cli.events;
 
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.ControlCharacters;
-import io.moorage.master.changes.Notice;
-import io.moorage.master.changes.Subject;
+import io.moorage.engine.notice.Notice;
+import io.moorage.engine.notice.Subject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

@@ -1,6 +1,6 @@
 package io.moorage.cli.events;
 
-import io.moorage.master.changes.Subject;
+import io.moorage.engine.notice.Subject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

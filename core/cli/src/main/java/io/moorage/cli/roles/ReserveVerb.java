@@ -1,6 +1,5 @@
 package io.moorage.cli.roles;
 
-import io.moorage.agent.daemon.ResourceText;
 import io.moorage.api.Reservation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -11,6 +10,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.codec.ResourceText;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;

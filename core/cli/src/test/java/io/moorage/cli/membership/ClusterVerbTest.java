@@ -99,16 +99,10 @@ class ClusterVerbTest {
         terminal.run("cluster", "init");
         var noMaster = terminal.run("cluster", "token");
         var tooLong = terminal.run("cluster", "token", "--master", "10.0.0.1", "--ttl", "8d");
-        var neverJoined = terminal.run("agent");
-        var noToken = terminal.run("agent", "join");
-        var halfToken = terminal.run("agent", "join", "moor-join-1.abc");
 
         // then
         assertThat(noSecret.errors()).contains("moor cluster init");
         assertThat(noMaster.errors()).contains("moor cluster token --master HOST:PORT");
         assertThat(tooLong.errors()).contains("at most 7 days");
-        assertThat(neverJoined.errors()).contains("moor agent join TOKEN").contains("--master");
-        assertThat(noToken.errors()).contains("moor cluster token");
-        assertThat(halfToken.errors()).contains("invalid or incomplete");
     }
 }

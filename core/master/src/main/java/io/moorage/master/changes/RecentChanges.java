@@ -4,6 +4,8 @@ import io.moorage.api.AgentId;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.notice.ChangeText;
+import io.moorage.engine.notice.Notice;
 import io.moorage.engine.state.Decided;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-/** Readable descriptions of the changes to a cluster, and the log of recent ones. */
+/** The log of recent changes to a cluster. */
 @NullMarked
 package io.moorage.master.changes;
 

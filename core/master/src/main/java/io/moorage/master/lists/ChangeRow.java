@@ -3,10 +3,10 @@ package io.moorage.master.lists;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
-import io.moorage.master.changes.ChangeText;
-import io.moorage.master.changes.Notice;
+import io.moorage.engine.notice.ChangeText;
+import io.moorage.engine.notice.Notice;
+import io.moorage.engine.notice.Subject;
 import io.moorage.master.changes.RecentChanges;
-import io.moorage.master.changes.Subject;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;
 import java.time.Instant;
@@ -82,6 +82,13 @@ record ChangeRow(Instant at, Notice notice, String agent, String kind, String wo
                 .put("at", at.toString())
                 .put("status", status())
                 .put("message", notice.message())
-                .set("subject", notice.subject().toJson());
+                .set("subject", json(notice.subject()));
+    }
+
+    static ObjectNode json(Subject subject) {
+        var json = JsonText.object().put("type", subject.type().label()).put("id", subject.id());
+        return subject.scope().isEmpty()
+                ? json
+                : json.put(subject.type() == Subject.Type.TASK ? "frameworkId" : "kind", subject.scope());
     }
 }

@@ -1,7 +1,7 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.master.changes.Subject;
+import io.moorage.engine.notice.Subject;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;
 import java.time.Instant;
@@ -51,6 +51,6 @@ record Problem(boolean critical, String type, Subject subject, String title, Str
                 .put("title", title)
                 .put("message", message);
         since.ifPresent(at -> json.put("since", at.toString()));
-        return json.set("subject", subject.toJson());
+        return json.set("subject", ChangeRow.json(subject));
     }
 }

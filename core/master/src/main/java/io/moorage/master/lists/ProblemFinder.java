@@ -1,11 +1,11 @@
 package io.moorage.master.lists;
 
+import io.moorage.engine.notice.Subject;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
-import io.moorage.master.changes.Subject;
 import io.moorage.master.plugins.PluginState;
 import io.moorage.master.plugins.PluginStatus;
 import io.vertx.core.json.JsonObject;

@@ -5,7 +5,7 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
-import io.moorage.master.changes.ChangeText;
+import io.moorage.engine.notice.ChangeText;
 import io.moorage.master.history.TaskStory;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;

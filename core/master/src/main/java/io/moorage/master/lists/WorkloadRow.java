@@ -3,7 +3,7 @@ package io.moorage.master.lists;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
-import io.moorage.master.changes.Subject;
+import io.moorage.engine.notice.Subject;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.list.Listing;

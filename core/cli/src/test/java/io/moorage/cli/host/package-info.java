@@ -1,4 +1,0 @@
-@NullMarked
-package io.moorage.cli.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,139 @@
+package io.moorage.server.agent;
+
+import io.moorage.cli.client.Authorities;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.trust.Authority;
+import io.moorage.trust.Certificates;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.Identity;
+import io.moorage.trust.Peer;
+import io.moorage.trust.PeerRole;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What an agent shows to masters, and how it gets it.
+ *
+ * <pre>
+ *   DATA/identity.pem    its key, its certificate and that of the authority; mode 0600
+ *   DATA/masters         those it joined, one HOST:PORT a line
+ * </pre>
+ */
+public final class AgentCertificate {
+    private final Path data;
+
+    public AgentCertificate(Path data) {
+        this.data = data;
+    }
+
+    private Path file() {
+        return data.resolve("identity.pem");
+    }
+
+    /** Absent if it never joined a cluster that asks for one. */
+    Optional<Path> present() {
+        return Files.exists(file()) ? Optional.of(file()) : Optional.empty();
+    }
+
+    /** By a token from another host; one that joined that cluster before keeps what it has. Gives the masters. */
+    public List<MasterAddress> join(Surroundings surroundings, String text, List<String> ownHosts)
+            throws InterruptedException {
+        var joining = new Joining(surroundings, text);
+        var token = joining.token();
+        var known = read();
+        if (known.isPresent()
+                && !Certificates.fingerprint(known.get().authority()).equals(token.fingerprint())) {
+            throw FailedException.refused(
+                    "The agent in '%s' belongs to another cluster.".formatted(data),
+                    "Its certificate was issued by a different CA than the one in the token.",
+                    "Use a different --data directory, or empty this one if the other cluster no longer exists.");
+        }
+        if (known.filter(held -> held.expires().isAfter(surroundings.clock().instant()))
+                .isEmpty()) {
+            joining.join(file(), source(ownHosts));
+        }
+        try {
+            Files.write(data.resolve("masters"), token.masters());
+        } catch (IOException broken) {
+            throw unusable(broken);
+        }
+        return masters();
+    }
+
+    /** Returns the first of the agent's addresses that other hosts can reach; its certificate should cover that one. */
+    private static Optional<InetAddress> source(List<String> hosts) {
+        for (var host : hosts) {
+            try {
+                var address = InetAddress.getByName(host);
+                if (!address.isLoopbackAddress() && !address.isAnyLocalAddress()) {
+                    return Optional.of(address);
+                }
+            } catch (UnknownHostException reportedAtStart) {
+                return Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Those that it joined; empty if it never did. */
+    public List<MasterAddress> masters() {
+        var joined = data.resolve("masters");
+        try {
+            return Files.exists(joined)
+                    ? MasterAddress.parseAll(String.join(",", Files.readAllLines(joined)), joined.toString())
+                    : List.of();
+        } catch (IOException broken) {
+            throw unusable(broken);
+        }
+    }
+
+    /** On a master's own host, where the secret is: the agent needs no token. */
+    Optional<Path> madeFrom(Path secret, Surroundings surroundings) {
+        try {
+            var authority = Authority.of(ClusterSecret.read(secret));
+            Instant now = surroundings.clock().instant();
+            var known = read().filter(held -> held.authority()
+                    .getPublicKey()
+                    .equals(authority.certificate().getPublicKey()));
+            if (known.filter(held -> held.expires().isAfter(now)).isEmpty()) {
+                var key = Identity.newKey();
+                var peer = known.map(Identity::peer)
+                        .orElseGet(
+                                () -> new Peer(PeerRole.AGENT, UUID.randomUUID().toString()));
+                var certificate = authority.issue(key.getPublic(), peer, List.of(), now);
+                new Identity(key.getPrivate(), certificate, authority.certificate()).write(file());
+                new Authorities(surroundings).remember(authority.certificate());
+            }
+            return Optional.of(file());
+        } catch (IOException broken) {
+            throw unusable(broken);
+        }
+    }
+
+    private Optional<Identity> read() {
+        try {
+            return Optional.of(Identity.read(file()));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (IOException broken) {
+            throw unusable(broken);
+        }
+    }
+
+    private FailedException unusable(IOException broken) {
+        return FailedException.refused(
+                "The agent in '%s' has no usable certificate.".formatted(data),
+                String.valueOf(broken.getMessage()),
+                "Fix the error above and retry.");
+    }
+}

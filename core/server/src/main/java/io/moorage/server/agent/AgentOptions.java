@@ -1,0 +1,174 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.SandboxLimits;
+import io.moorage.agent.daemon.SandboxRetention;
+import io.moorage.api.FaultDomain;
+import io.moorage.api.PluginId;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.server.options.ByteSize;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What can be said of an agent, alone or as a part of up. */
+public final class AgentOptions {
+    @Option(
+            names = "--runtime",
+            paramLabel = "KIND",
+            description =
+                    "task runtime: process, docker, or auto to detect what this host supports (default: ${DEFAULT-VALUE})")
+    private RuntimeChoice runtime = RuntimeChoice.auto;
+
+    @Option(
+            names = "--resources",
+            paramLabel = "TEXT",
+            description = "override the detected resources, such as 'cpus:4;mem:2048;ports:[31000-32000]'")
+    private String resources = "";
+
+    @Option(names = "--attributes", paramLabel = "TEXT", description = "agent attributes, such as 'rack:r1;zone:z'")
+    private String attributes = "";
+
+    @Option(
+            names = "--ip",
+            paramLabel = "IP",
+            description = "IP address at which task ports are reachable (default: 127.0.0.1)")
+    private Optional<String> ip = Optional.empty();
+
+    @Option(
+            names = "--hostname",
+            paramLabel = "NAME",
+            description = "hostname that the agent reports (default: this host's name)")
+    private Optional<String> hostname = Optional.empty();
+
+    @Option(
+            names = "--gc-delay",
+            paramLabel = "SECONDS",
+            description = "how long to keep sandboxes of finished tasks; shorter as the disk fills (default: one week)")
+    private long gcDelay = SandboxRetention.DEFAULT.delay().toSeconds();
+
+    @Option(
+            names = "--gc-disk-headroom",
+            paramLabel = "PART",
+            description = "fraction of the disk that sandbox cleanup keeps free (default: ${DEFAULT-VALUE})")
+    private double gcDiskHeadroom = SandboxRetention.DEFAULT.diskHeadroom();
+
+    @Option(
+            names = "--disk-watch-interval",
+            paramLabel = "SECONDS",
+            description = "interval between checks for expired sandboxes (default: ${DEFAULT-VALUE})")
+    private long diskWatchInterval = SandboxRetention.DEFAULT.every().toSeconds();
+
+    @Option(
+            names = "--task-log-max",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "keep only the newest SIZE of each task's stdout and stderr, such as 100MB (default: keep all)")
+    private Optional<Long> taskLogMax = Optional.empty();
+
+    @Option(
+            names = "--enforce-container-disk-quota",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "kill tasks whose sandbox exceeds their disk resource (default: ${DEFAULT-VALUE})")
+    private boolean enforceDiskQuota;
+
+    @Option(
+            names = "--container-disk-watch-interval",
+            paramLabel = "SECONDS",
+            description = "interval between disk quota checks (default: ${DEFAULT-VALUE})")
+    private long quotaInterval = SandboxLimits.DEFAULT.quotaInterval().toSeconds();
+
+    @Option(
+            names = "--switch-user",
+            negatable = true,
+            arity = "0..1",
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "run Mesos framework tasks as the user they specify; requires an agent running as root "
+                    + "(default: ${DEFAULT-VALUE})")
+    private boolean switchUser;
+
+    @Option(
+            names = "--cap-cpus",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description =
+                    "limit tasks to their requested CPUs, even when the host has idle CPUs (default: ${DEFAULT-VALUE})")
+    private boolean capCpus;
+
+    @Option(
+            names = "--pull-stall-timeout",
+            paramLabel = "SECONDS",
+            description = "fail an image pull that makes no progress for this long (default: ${DEFAULT-VALUE})")
+    private long pullStall = StallTimeouts.DEFAULT.pull().toSeconds();
+
+    @Option(
+            names = "--fetcher-stall-timeout",
+            paramLabel = "SECONDS",
+            description = "fail a download that receives nothing for this long (default: ${DEFAULT-VALUE})")
+    private long fetchStall = StallTimeouts.DEFAULT.fetch().toSeconds();
+
+    @Mixin
+    private ExecutorOptions executors = new ExecutorOptions();
+
+    Optional<String> ip() {
+        return ip;
+    }
+
+    public AgentFlags flags(
+            MasterAddress http,
+            boolean insecureListen,
+            Optional<FaultDomain> domain,
+            Optional<Path> clusterSecret,
+            boolean authenticate,
+            Map<PluginId, Map<String, String>> pluginSettings) {
+        return new AgentFlags(
+                http,
+                insecureListen,
+                runtime,
+                resources,
+                attributes,
+                ip,
+                hostname,
+                domain,
+                clusterSecret,
+                authenticate,
+                retention(),
+                executors.timeouts(),
+                stalls(),
+                switchUser,
+                capCpus,
+                pluginSettings);
+    }
+
+    private StallTimeouts stalls() {
+        try {
+            return new StallTimeouts(Duration.ofSeconds(pullStall), Duration.ofSeconds(fetchStall));
+        } catch (IllegalArgumentException e) {
+            throw FailedException.usage(
+                    "Invalid stall timeout.", String.valueOf(e.getMessage()), "Example: --pull-stall-timeout 600");
+        }
+    }
+
+    private SandboxRetention retention() {
+        try {
+            return new SandboxRetention(
+                    Duration.ofSeconds(gcDelay),
+                    gcDiskHeadroom,
+                    Duration.ofSeconds(diskWatchInterval),
+                    new SandboxLimits(taskLogMax, enforceDiskQuota, Duration.ofSeconds(quotaInterval)));
+        } catch (IllegalArgumentException malformed) {
+            throw FailedException.usage(
+                    "Invalid sandbox cleanup options.",
+                    String.valueOf(malformed.getMessage()),
+                    "Example: --gc-delay 86400 --gc-disk-headroom 0.2 --disk-watch-interval 60");
+        }
+    }
+}

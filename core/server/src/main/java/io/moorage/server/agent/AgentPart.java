@@ -1,0 +1,180 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.Agent;
+import io.moorage.agent.daemon.AgentSettings;
+import io.moorage.agent.daemon.Host;
+import io.moorage.agent.daemon.http.HostView;
+import io.moorage.agent.daemon.plugins.AgentPlugins;
+import io.moorage.agent.runtime.CappedContainerizer;
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.extension.AgentExtensions;
+import io.moorage.agent.runtime.extension.PluginIsolation;
+import io.moorage.agent.runtime.fetch.Fetcher;
+import io.moorage.agent.runtime.fetch.FetchingContainerizer;
+import io.moorage.agent.runtime.isolation.CgroupIsolator;
+import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.process.ProcessConfig;
+import io.moorage.agent.runtime.process.ProcessContainerizer;
+import io.moorage.agent.runtime.secret.TaskSecrets;
+import io.moorage.api.Resources;
+import io.moorage.api.Value;
+import io.moorage.api.containerizer.Containerizer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.HostVersion;
+import io.moorage.codec.ResourceText;
+import io.moorage.endpoints.ProcessLog;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** An agent in this process, with the runtimes that it was asked to have. */
+public final class AgentPart {
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private AgentPart() {}
+
+    public static Agent start(
+            Surroundings surroundings,
+            AgentFlags flags,
+            Path data,
+            Resources resources,
+            List<MasterAddress> masters,
+            Duration masterSilence,
+            ProcessLog log)
+            throws InterruptedException {
+        var environment = new TreeMap<String, String>();
+        environment.put("PATH", System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin"));
+        environment.put("LANG", System.getenv().getOrDefault("LANG", "C.UTF-8"));
+        // The Java that runs us is there for sure, and the examples use it.
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        MasterAddress http = flags.http();
+        Optional<Path> identity = identity(surroundings, flags, data);
+        var settings = new AgentSettings(
+                data,
+                data.resolve("work"),
+                masters.stream()
+                        .map(master -> new AgentSettings.Address(master.host(), master.port()))
+                        .toList(),
+                new AgentSettings.Address(http.host(), http.port()),
+                flags.insecureListen(),
+                flags.hostname().orElseGet(AgentPart::hostname),
+                flags.ip().orElse(LOOPBACK),
+                resources,
+                attributes(flags.attributes()),
+                environment,
+                HostVersion.text(),
+                masterSilence,
+                flags.domain(),
+                identity,
+                flags.authenticate() || identity.isPresent(),
+                flags.retention(),
+                flags.executors());
+        var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
+        var fetcher = new Fetcher(flags.stalls().fetch());
+        var extensions = new AgentExtensions(data, settings.ip());
+        var plugins = new PluginIsolation(extensions, users);
+        var secrets = new TaskSecrets(data, users);
+        var host = new HostRuntimes(
+                flags.runtime() == RuntimeChoice.docker
+                        ? Optional.empty()
+                        : Optional.of(CgroupIsolator.detect(isolation(data), data.resolve("keeper"))),
+                DockerPart.runtime(flags, data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets),
+                extensions,
+                plugins);
+        try {
+            var agent = Agent.start(
+                    settings,
+                    runtimes(host, flags, data, users, fetcher, secrets),
+                    new ProbedHealth(settings, plugins.probes()),
+                    new HostView(
+                            host::usage,
+                            fetcher::metrics,
+                            log,
+                            host,
+                            Optional.of(new AgentPlugins(
+                                    data, flags.pluginSettings(), new RuntimeExtensions(extensions)))));
+            secrets.connect(agent::resolveSecrets);
+            fetcher.inputs().connect(agent::readInput);
+            return agent;
+        } catch (IOException broken) {
+            throw FailedException.refused(
+                    "Cannot start the agent in '%s'.".formatted(data),
+                    String.valueOf(broken.getMessage()),
+                    "Fix the error above and retry.");
+        }
+    }
+
+    private static Optional<Path> identity(Surroundings surroundings, AgentFlags flags, Path data) {
+        var certificate = new AgentCertificate(data);
+        return flags.clusterSecret().isPresent()
+                ? certificate.madeFrom(flags.clusterSecret().get(), surroundings)
+                : certificate.present();
+    }
+
+    private static List<Containerizer> runtimes(
+            HostRuntimes host, AgentFlags flags, Path data, HostUsers users, Fetcher fetcher, TaskSecrets secrets) {
+        var runtimes = new ArrayList<Containerizer>();
+        if (host.cgroups().isPresent()) {
+            // The cgroup goes last: what the others put before the command then runs inside it too.
+            var isolators = List.of(new PortsIsolator(), host.cgroups().get());
+            var config = ProcessConfig.in(data.resolve("keeper")).with(users);
+            runtimes.add(new ProcessContainerizer(
+                    config, isolators, secrets.addVariables(host.plugins().prepared())));
+        }
+        host.docker().ifPresent(runtimes::add);
+        runtimes.replaceAll(host.plugins()::attach);
+        if (flags.capCpus()) {
+            runtimes.replaceAll(CappedContainerizer::new);
+        }
+        runtimes.replaceAll(secrets::attach);
+        runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
+        return runtimes;
+    }
+
+    /** Where the agent of that data keeps what its isolators remember. */
+    public static Path isolation(Path data) {
+        return data.resolve("isolation").toAbsolutePath();
+    }
+
+    public static Resources resources(Path data, String said) {
+        try {
+            return ResourceText.over(Host.resources(data.resolve("work")), said);
+        } catch (IOException broken) {
+            throw FailedException.refused(
+                    "Cannot detect host resources.",
+                    broken.toString(),
+                    "Specify them with --resources 'cpus:4;mem:2048'.");
+        } catch (IllegalArgumentException malformed) {
+            throw FailedException.usage(
+                    "Invalid value for --resources: '%s'.".formatted(said),
+                    String.valueOf(malformed.getMessage()),
+                    "Example: 'cpus:4;mem:2048;ports:[31000-32000]'");
+        }
+    }
+
+    private static TreeMap<String, Value> attributes(String said) {
+        try {
+            return new TreeMap<>(ResourceText.attributes(said));
+        } catch (IllegalArgumentException malformed) {
+            throw FailedException.usage(
+                    "Invalid value for --attributes: '%s'.".formatted(said),
+                    String.valueOf(malformed.getMessage()),
+                    "Example: 'rack:r1;zone:z'");
+        }
+    }
+
+    static String hostname() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (IOException unnamed) {
+            return "localhost";
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.http.RuntimeReports;
+import io.moorage.agent.runtime.docker.DockerDiscovery;
+import io.moorage.agent.runtime.extension.AgentExtensions;
+import io.moorage.agent.runtime.extension.PluginIsolation;
+import io.moorage.agent.runtime.isolation.CgroupIsolator;
+import io.moorage.agent.runtime.isolation.ContainerUsage;
+import io.moorage.api.Resources;
+import io.moorage.api.RuntimeStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/**
+ * The state of this host's runtimes.
+ *
+ * @param cgroups absent if --runtime disables the process runtime
+ * @param docker absent if --runtime disables Docker
+ */
+record HostRuntimes(
+        Optional<CgroupIsolator> cgroups,
+        Optional<DockerDiscovery> docker,
+        AgentExtensions extensions,
+        PluginIsolation plugins)
+        implements RuntimeReports {
+    @Override
+    public void subscribe(Consumer<List<RuntimeStatus>> listener) {
+        var process = cgroups.map(isolator -> new RuntimeStatus(RuntimeStatus.PROCESS, true, isolator.shortfall()))
+                .orElseGet(() -> new RuntimeStatus(
+                        RuntimeStatus.PROCESS, false, "The process runtime is disabled by --runtime docker."));
+        Consumer<RuntimeStatus> report = status -> listener.accept(List.of(process, status));
+        docker.ifPresentOrElse(
+                discovery -> discovery.subscribe(report),
+                () -> report.accept(
+                        new RuntimeStatus(RuntimeStatus.DOCKER, false, "Docker is disabled by --runtime process.")));
+    }
+
+    @Override
+    public void subscribeResources(Resources configured, Consumer<Resources> listener) {
+        extensions.subscribe(configured, listener);
+    }
+
+    /** Begins a measurement: the kernel's and the isolators' statistics, by the pid of a container's first process. */
+    LongFunction<SortedMap<String, Number>> usage() {
+        var kernel = ContainerUsage.now();
+        var isolators = plugins.usage();
+        return pid -> {
+            var statistics = kernel.of(pid);
+            statistics.putAll(isolators.getOrDefault(pid, Map.of()));
+            return statistics;
+        };
+    }
+}

@@ -1,0 +1,60 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.Agent;
+import io.moorage.agent.daemon.DiskRelief;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.endpoints.ProcessLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** An agent alone. */
+public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseable {
+    public static RunningAgent start(
+            Surroundings surroundings,
+            AgentFlags flags,
+            Path data,
+            List<MasterAddress> masters,
+            Duration masterSilence,
+            ProcessLog log)
+            throws InterruptedException {
+        DiskRelief.beforeStart(data, data.resolve("work"));
+        return new RunningAgent(
+                AgentPart.start(
+                        surroundings,
+                        flags,
+                        data,
+                        AgentPart.resources(data, flags.resources()),
+                        masters,
+                        masterSilence,
+                        log),
+                new LeftTasks(data));
+    }
+
+    /** Completes with a sentence when it cannot go on. */
+    public CompletableFuture<String> ended() {
+        return agent.ended();
+    }
+
+    /** Once it is closed. */
+    public String farewell() {
+        return agent.image().gone()
+                ? "The agent has stopped; none of its tasks remain."
+                : "The agent has stopped; its tasks keep running.";
+    }
+
+    public int port() {
+        return agent.httpPort();
+    }
+
+    /** Its tasks go on; of one that was marked gone none is left, and their keeper ends, too. */
+    @Override
+    public void close() throws InterruptedException {
+        agent.close();
+        if (agent.image().gone()) {
+            tasks.end();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.plugins.ExtensionRegistry;
+import io.moorage.agent.runtime.extension.AgentExtensions;
+import io.moorage.agent.runtime.extension.ExtensionException;
+import io.moorage.api.isolation.AgentExtension;
+import io.moorage.hosting.PluginRefusedException;
+import java.util.List;
+import java.util.Optional;
+
+/** Passes the extensions that the agent daemon loads to the runtimes. */
+record RuntimeExtensions(AgentExtensions extensions) implements ExtensionRegistry {
+    @Override
+    public void put(String pluginId, List<AgentExtension> loaded) throws PluginRefusedException {
+        try {
+            extensions.put(pluginId, loaded);
+        } catch (ExtensionException e) {
+            throw new PluginRefusedException("Cannot activate the plugin: %s.".formatted(e.getMessage()), e);
+        }
+    }
+
+    @Override
+    public void remove(String pluginId) {
+        extensions.remove(pluginId);
+    }
+
+    @Override
+    public void fail(String pluginId, String reason) {
+        extensions.fail(pluginId, reason);
+    }
+
+    @Override
+    public boolean failed(String pluginId) {
+        return extensions.failed(pluginId);
+    }
+
+    @Override
+    public Optional<String> problem(String pluginId) {
+        return extensions.problem(pluginId);
+    }
+
+    @Override
+    public void close() {
+        extensions.close();
+    }
+}

@@ -1,0 +1,165 @@
+package io.moorage.server.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Words;
+import io.moorage.master.DataRestore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "restore",
+        description = "Restore a master from a backup, then review and confirm the result.",
+        footer = {
+            "",
+            "1. moor restore FILE --data DIR",
+            "2. moor master --data DIR ...     start one master at an address that the agents know",
+            "3. moor restore --status          see what is newer than the backup",
+            "4. moor restore --confirm CODE    resume scheduling"
+        })
+public final class RestoreVerb extends AskingVerb {
+    private static final String PATH = "/moorage/v1/restore";
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "a file written by 'moor backup'")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(names = "--data", paramLabel = "DIR", description = "the master's data directory; must be empty or missing")
+    private Optional<Path> data = Optional.empty();
+
+    @Option(names = "--status", description = "show what is newer than the backup, and what a confirmation would kill")
+    private boolean status;
+
+    @Option(
+            names = "--allow-edits",
+            description = "accept changes to apps and jobs; they affect tasks only after the confirmation")
+    private boolean allowEdits;
+
+    @Option(names = "--confirm", paramLabel = "CODE", description = "end the hold, with the code that --status prints")
+    private Optional<String> code = Optional.empty();
+
+    public RestoreVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        if (Collections.frequency(List.of(file.isPresent(), status, allowEdits, code.isPresent()), true) != 1
+                || file.isPresent() != data.isPresent()) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor restore'.",
+                    "Specify one of FILE --data DIR, --status, --allow-edits and --confirm CODE.",
+                    "Run 'moor restore --help' for usage.");
+        }
+        if (file.isPresent()) {
+            restore(file.get(), data.orElseThrow());
+            return ExitCode.OK;
+        }
+        if (allowEdits) {
+            post("/allow-edits", "Cannot allow edits.");
+        }
+        code.ifPresent(given -> post("/confirm?code=" + MasterClient.query(given), "Cannot confirm the restore."));
+        print(post("/report", "Cannot get the restore report."));
+        return ExitCode.OK;
+    }
+
+    public static boolean isHeld(MasterClient master) {
+        return master.get(PATH).json().path("held").asBoolean();
+    }
+
+    private JsonNode post(String path, String failure) {
+        return master().post(PATH + path, Optional.empty())
+                .orFail(failure, "Run 'moor restore --status' as an administrator.")
+                .json();
+    }
+
+    private void restore(Path backup, Path directory) throws InterruptedException {
+        try {
+
+            var restored = DataRestore.restore(backup, directory.toAbsolutePath(), now());
+            answer(Json.object()
+                    .put("data", directory.toString())
+                    .put("clusterId", restored.clusterId().value())
+                    .put("backupTakenAt", restored.backup().takenAt().toString()));
+            restored.backup()
+                    .missingPlugins()
+                    .forEach(id -> warn("The backup lacks the zip of plugin '%s'. Install it again.".formatted(id)));
+            say("Restored the backup of %s into '%s' as cluster '%s'."
+                    .formatted(
+                            restored.backup().takenAt(),
+                            directory,
+                            restored.clusterId().value()));
+            say("1. Make sure that no old master is running.");
+            say(
+                    "2. The backup has no keys. Use the old --cluster-secret or, without one, copy the old 'secret' and 'secret-keys' to '%s'."
+                            .formatted(directory));
+            say("3. Start one master on this directory, without --masters, at an address that the agents know.");
+            say("4. Run 'moor restore --status'. Nothing is killed, launched or deleted until you confirm.");
+        } catch (IOException e) {
+            throw BackupVerb.failed("Cannot restore '%s'.".formatted(backup), e);
+        }
+    }
+
+    private void print(JsonNode report) {
+        answer(report);
+        if (!report.path("held").asBoolean()) {
+            say(
+                    report.has("restoredAt")
+                            ? "The restore is confirmed; scheduling has resumed."
+                            : "This cluster was not restored from a backup.");
+            return;
+        }
+        say("On hold: restored from the backup of %s. %s connected."
+                .formatted(
+                        report.path("backupTakenAt").asText(),
+                        Words.count(report.path("connectedAgents").asInt(), "agent")));
+        section("Changes on agents, which are kept", report.path("differences"), "agentId", "hostname", "description");
+        section("Tasks newer than the backup", report.path("newerTasks"), "taskId", "hostname");
+        section("Tasks that confirming will KILL", report.path("pendingKills"), "taskId", "hostname");
+        section("Work that will REPEAT", report.path("repeatedWork"), "kind", "id", "description");
+        volumes("Volumes that return to their workload", report.path("reattachedVolumes"));
+        volumes("Volumes that lose their owner, and are not deleted", report.path("unownedVolumes"));
+        volumes("Volumes that no longer exist", report.path("destroyedVolumes"));
+        report.path("unavailable")
+                .forEach(name -> warn(
+                        "'%s' did not respond, so the report may lack its work and volumes.".formatted(name.asText())));
+        section("Missing agents, whose tasks may be replaced", report.path("missingAgents"), "agentId", "hostname");
+        section(
+                "Missing frameworks, to be torn down unless they subscribe",
+                report.path("missingFrameworks"),
+                "frameworkId",
+                "name");
+        say("");
+        say("Apps, jobs and tokens are as in the backup, including those deleted or revoked since.");
+        say(
+                report.path("editsAllowed").asBoolean()
+                        ? "Apps and jobs can be edited now."
+                        : "To edit apps and jobs first: moor restore --allow-edits" + sameMaster());
+        say("To resume scheduling: moor restore --confirm "
+                + report.path("code").asText() + sameMaster());
+    }
+
+    private void volumes(String title, JsonNode rows) {
+        section(title, rows, "volumeId", "hostname", "role", "description");
+    }
+
+    private void section(String title, JsonNode rows, String... fields) {
+        say("");
+        say(title + ": " + (rows.isEmpty() ? "none" : rows.size()));
+        for (var row : rows) {
+            say(Stream.of(fields).map(field -> "  " + row.path(field).asText()).collect(Collectors.joining()));
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.moorage.server.discovery;
+
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.LearnedMasters;
+import io.moorage.cli.client.RotatingMasters;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.discovery.proxy.ProxyConfig;
+import io.moorage.discovery.proxy.ServiceProxy;
+import io.moorage.server.options.HostVerb;
+import io.moorage.server.process.Stopping;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "proxy",
+        description = "Run a load balancer for services: TCP by service port, HTTP by host name.",
+        footer = {
+            "",
+            "Give an app a host name with the label HAPROXY_0_VHOST. The proxy learns the other masters by itself."
+        })
+public final class ProxyVerb extends AskingVerb {
+    /** The service framework waits no longer than this. */
+    private static final int DRAIN_SECONDS_MAX = 300;
+
+    private static final int PORT_MAX = 65_535;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            description = "address for HTTP by host name; service ports use the same host (default: ${DEFAULT-VALUE})")
+    private String http = "127.0.0.1:8000";
+
+    @Option(
+            names = "--service-ports",
+            paramLabel = "FROM-TO|none",
+            description = "service ports to open (default: ${DEFAULT-VALUE})")
+    private String servicePorts = "1-65535";
+
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            split = ",",
+            description = "serve only apps with one of these values in the label HAPROXY_GROUP (default: all apps)")
+    private Set<String> groups = Set.of();
+
+    @Option(
+            names = "--drain-timeout",
+            paramLabel = "SECONDS",
+            description =
+                    "how long open requests and connections delay the stop of an instance (default: ${DEFAULT-VALUE})")
+    private int drainTimeout = 60;
+
+    @Mixin
+    private DnsOption dns = new DnsOption();
+
+    public ProxyVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        var address = DnsOption.listenAddress(http, "--http");
+        var config = new ProxyConfig(
+                address.host(),
+                address.port(),
+                portRange(),
+                groups,
+                HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX));
+        var names = dns.listen(this);
+        var proxy = start(config);
+        var url = "http://%s:%d".formatted(address.host(), proxy.httpPort());
+        var json = Json.object().put("url", url);
+        names.ifPresent(server -> {
+            server.follow(masters());
+            json.put("dnsPort", server.port());
+        });
+        answerLine(json);
+        say("Proxy listening on %s. 'moor describe APP' shows an app's service ports and host names.".formatted(url));
+        Stopping.onSignal(proxy, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");
+        return ExitCode.OK;
+    }
+
+    private RotatingMasters masters() {
+        return RotatingMasters.following(new LearnedMasters(allMasters(), surroundings()));
+    }
+
+    /** Waits for masters that are starting, slow or electing a leader. */
+    private ServiceProxy start(ProxyConfig config) throws InterruptedException {
+        long began = System.nanoTime();
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return ServiceProxy.start(config, masters());
+            } catch (IOException e) {
+                boolean temporary = e instanceof RotatingMasters.UnavailableException
+                        || (e.getCause() instanceof FailedException failed
+                                && (failed.getCause() instanceof SocketTimeoutException
+                                        || failed.getCause() instanceof ConnectException));
+                if (!temporary || System.nanoTime() - began > START_TIMEOUT.toNanos()) {
+                    throw e.getCause() instanceof FailedException unreachable
+                            ? unreachable
+                            : FailedException.refused(
+                                    "Cannot start the proxy on %s.".formatted(http),
+                                    String.valueOf(e.getMessage()),
+                                    "Fix the error above and retry.");
+                }
+                if (attempt == 0) {
+                    warn("%s Retrying for %d s.".formatted(e.getMessage(), START_TIMEOUT.toSeconds()));
+                }
+                Thread.sleep(RETRY_INTERVAL);
+            }
+        }
+    }
+
+    private IntPredicate portRange() {
+        if (servicePorts.equals("none")) {
+            return port -> false;
+        }
+        var range = Pattern.compile("(\\d{1,5})-(\\d{1,5})").matcher(servicePorts);
+        if (range.matches()) {
+            int from = Integer.parseInt(range.group(1));
+            int to = Integer.parseInt(range.group(2));
+            if (from <= to && to <= PORT_MAX) {
+                return port -> port >= from && port <= to;
+            }
+        }
+        throw FailedException.usage(
+                "Invalid value for --service-ports: '%s'.".formatted(servicePorts),
+                "Expected a range of ports, or 'none'.",
+                "Example: 10000-20000");
+    }
+}

@@ -1,0 +1,229 @@
+package io.moorage.server.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.AgentRuntimes;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.CurrentMaster;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.HostVersion;
+import io.moorage.cli.text.Words;
+import io.moorage.engine.state.RestoreHold;
+import io.moorage.server.backup.RestoreVerb;
+import io.moorage.server.plugins.PluginTables;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "doctor",
+        description = "Check the client, masters and agents for problems; exits with 0 if there are none.")
+public final class DoctorVerb extends AskingVerb {
+    private static final long CLOCK_DIFFERENCE_SECONDS_MAX = 60;
+    private static final double BYTES_PER_MIB = 1 << 20;
+
+    private record Finding(boolean good, boolean warning, String subject, String sentence) {}
+
+    private final List<Finding> findings = new ArrayList<>();
+    private final Set<String> clockWarnings = new LinkedHashSet<>();
+    private boolean clockCompared;
+    private ExitCode worst = ExitCode.OK;
+    private Optional<DiskCheck> localDisk = Optional.empty();
+
+    public DoctorVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        good("moor", "version %s on Java %s.".formatted(HostVersion.text(), Runtime.version()));
+        data();
+        try {
+            examine(master());
+        } catch (FailedException failed) {
+            worst = failed.exitCode();
+            bad("master", "%s %s %s".formatted(failed.what(), failed.why(), failed.remedy()));
+        }
+        var json = Json.object().put("ok", worst == ExitCode.OK);
+        var list = json.putArray("findings");
+        for (Finding finding : findings) {
+            list.addObject()
+                    .put("ok", finding.good())
+                    .put("warning", finding.warning())
+                    .put("subject", finding.subject())
+                    .put("sentence", finding.sentence());
+            say("%-4s %-8s %s"
+                    .formatted(
+                            finding.warning() ? "warn" : finding.good() ? "ok" : "BAD",
+                            finding.subject(),
+                            finding.sentence()));
+        }
+        answer(json);
+        return worst;
+    }
+
+    private void examine(MasterClient master) {
+        master.get("/health")
+                .orFail("The master at %s is unhealthy.".formatted(master.address()), "Check the master's log.");
+        good("master", "reachable at %s.".formatted(master.address().url()));
+        Answer ready = master.get("/moorage/v1/ready");
+        if (ready.ok()) {
+            good("ready", "leader elected, registry recovered, plugins running.");
+        } else {
+            bad("ready", missing(ready));
+        }
+        masterDisk(master);
+        if (RestoreVerb.isHeld(master)) {
+            bad("restore", RestoreHold.MESSAGE);
+        }
+        masters(Json.elements(master.get("/moorage/v1/masters").json().path("masters")));
+        agents(Json.elements(master.get("/moorage/v1/state?partial=true").json().path("agents")));
+        grid(master.get("/moorage/v1/grid").json());
+        JsonNode plugins = master.get("/moorage/v1/plugins").json();
+        for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
+            String state = plugin.path("state").asText("").toLowerCase(Locale.ROOT);
+            String sentence = "'%s' is %s.".formatted(PluginTables.name(plugin), state);
+            if (List.of("running", "standby").contains(state)) {
+                good("plugin", sentence);
+                policyViolations(master, plugin.path("id").asText());
+            } else {
+                bad("plugin", sentence + " " + plugin.path("reason").asText(""));
+            }
+        }
+        clockWarnings.forEach(warning -> findings.add(new Finding(true, true, "clock", warning)));
+        for (JsonNode plugin : plugins.path("agent_plugins")) {
+            if (List.of("FAILED", "UNHEALTHY").contains(plugin.path("state").asText())) {
+                bad(
+                        "plugin",
+                        "'%s' on %s: %s"
+                                .formatted(
+                                        PluginTables.name(plugin),
+                                        plugin.path("hostname").asText(),
+                                        plugin.path("reason").asText()));
+            }
+        }
+    }
+
+    /** Stored workloads keep running, so their violations do not change the exit code. */
+    private void policyViolations(MasterClient master, String plugin) {
+        var report = master.get("/moorage/v1/explain/work/" + MasterClient.query(plugin) + "/")
+                .json();
+        clock(report.path("clock"));
+        report.path("violations")
+                .forEachEntry((id, message) -> findings.add(
+                        new Finding(true, true, "policy", "%s '%s': %s".formatted(plugin, id, message.asText()))));
+    }
+
+    private void clock(JsonNode clock) {
+        clock.path("warnings").forEach(warning -> clockWarnings.add(warning.asText()));
+        if (clock.has("nowMillis") && !clockCompared) {
+            clockCompared = true;
+            long ahead =
+                    (clock.path("nowMillis").asLong() - surroundings().clock().millis()) / 1000;
+            if (Math.abs(ahead) >= CLOCK_DIFFERENCE_SECONDS_MAX) {
+                clockWarnings.add("The leader's clock is %d s %s this host's. Synchronize both."
+                        .formatted(Math.abs(ahead), ahead > 0 ? "ahead of" : "behind"));
+            }
+        }
+    }
+
+    private void grid(JsonNode grid) {
+        switch (grid.path("phase").asText("")) {
+            case "RUNNING" ->
+                good(
+                        "grid",
+                        "%s of %s, %s behind (%d ms), %s."
+                                .formatted(
+                                        entries(grid.path("entries").asLong()),
+                                        Words.mebibytes(grid.path("bytes").asLong() / BYTES_PER_MIB),
+                                        Words.count(grid.path("lagTurns").asLong(), "turn"),
+                                        grid.path("lagMillis").asLong(),
+                                        Words.count(grid.path("members").asLong() - 1, "follower")));
+            case "FAILED" ->
+                bad("grid", grid.path("reason").asText() + " The master continues without the grid and will retry.");
+            case "OFF" -> good("grid", "disabled; event streams resume from memory only.");
+            default -> good("grid", "starting.");
+        }
+    }
+
+    private void masters(List<JsonNode> masters) {
+        var silent = masters.stream()
+                .filter(master -> master.path("state").asText().equals("SILENT"))
+                .map(master -> master.path("address").asText())
+                .toList();
+        if (!silent.isEmpty()) {
+            bad(
+                    "masters",
+                    "%d of %d not responding to the leader: %s. The cluster needs a majority to make changes."
+                            .formatted(silent.size(), masters.size(), String.join(", ", silent)));
+        } else if (masters.size() > 1) {
+            good("masters", "all %d responding.".formatted(masters.size()));
+        }
+    }
+
+    private static String entries(long count) {
+        return count == 1 ? "1 entry" : count + " entries";
+    }
+
+    private void agents(List<JsonNode> agents) {
+        if (agents.isEmpty()) {
+            bad("agents", "none registered, so no tasks can run. Start one with 'moor agent --master HOST:PORT'.");
+            return;
+        }
+        long gone = agents.stream()
+                .filter(agent ->
+                        agent.has("connected") && !agent.path("connected").asBoolean())
+                .count();
+        if (gone > 0) {
+            bad("agents", "%d of %d disconnected.".formatted(gone, agents.size()));
+        } else {
+            good("agents", Words.count(agents.size(), "agent") + " connected.");
+        }
+        // Docker and root are optional, so these do not change the exit code.
+        AgentRuntimes.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "runtimes", warning)));
+    }
+
+    private static String missing(Answer ready) {
+        List<String> missing = Json.elements(ready.json().path("missing")).stream()
+                .map(JsonNode::asText)
+                .toList();
+        return missing.isEmpty() ? "not yet: " + ready.reason() : "not yet: " + String.join("; ", missing) + ".";
+    }
+
+    private void data() {
+        localDisk = CurrentMaster.read(surroundings()).flatMap(current -> DiskCheck.of(current.data()));
+        localDisk.ifPresent(this::disk);
+    }
+
+    /** Skips the disk that was checked locally. A caller who may not read the master's metrics gets no finding. */
+    private void masterDisk(MasterClient master) {
+        DiskCheck.ofMetrics(master.get("/metrics").text())
+                .filter(remote -> localDisk.filter(remote::sameSize).isEmpty())
+                .ifPresent(this::disk);
+    }
+
+    private void disk(DiskCheck check) {
+        if (check.critical()) {
+            bad("disk", check.sentence());
+        } else {
+            findings.add(new Finding(true, check.fewInodes(), "disk", check.sentence()));
+        }
+    }
+
+    private void good(String subject, String sentence) {
+        findings.add(new Finding(true, false, subject, sentence));
+    }
+
+    private void bad(String subject, String sentence) {
+        findings.add(new Finding(false, false, subject, sentence));
+        worst = worst == ExitCode.OK ? ExitCode.REFUSED : worst;
+    }
+}

@@ -1,0 +1,129 @@
+package io.moorage.server.master;
+
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.UserFile;
+import io.moorage.master.identity.Acls;
+import io.moorage.master.identity.Credentials;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.LaunchPolicyReader;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** Who a master asks who they are, and what they may. */
+final class IdentityOptions {
+    private static final String FILE = "file://";
+
+    @Option(
+            names = "--authenticate",
+            description = "require authentication for all requests; sets all three --authenticate-http-* flags")
+    private boolean everybody;
+
+    @Option(
+            names = "--authenticate-http-readonly",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "require authentication for read-only requests")
+    private boolean readonly;
+
+    @Option(
+            names = "--authenticate-http-readwrite",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "require authentication for requests that make changes")
+    private boolean readwrite;
+
+    @Option(
+            names = "--authenticate-http-frameworks",
+            negatable = true,
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "require authentication for Mesos API frameworks")
+    private boolean frameworks;
+
+    @Option(
+            names = "--credentials",
+            paramLabel = "FILE",
+            description = "principals and secrets, in either Mesos format; tokens are also accepted")
+    private Optional<String> credentials = Optional.empty();
+
+    @Option(
+            names = "--acls",
+            paramLabel = "FILE|JSON",
+            description = "access control lists in Mesos format (default: allow everything)")
+    private Optional<String> acls = Optional.empty();
+
+    @Option(
+            names = "--roles",
+            paramLabel = "ROLE",
+            split = ",",
+            description = "roles that Mesos API frameworks may use in addition to * (default: any)")
+    private Set<String> roles = Set.of();
+
+    @Option(
+            names = "--root-submissions",
+            negatable = true,
+            arity = "0..1",
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "allow tasks to run as root, subject to the ACLs (default: ${DEFAULT-VALUE})")
+    private boolean rootSubmissions;
+
+    @Option(
+            names = "--launch-policy",
+            paramLabel = "FILE",
+            description = "the users, privileges and host paths that the tasks of each role may use")
+    private Optional<String> launchPolicy = Optional.empty();
+
+    @Option(
+            names = "--cluster-secret",
+            paramLabel = "FILE",
+            description =
+                    "secret file from 'moor cluster init'; enables TLS and requires authentication for all requests")
+    private Optional<Path> clusterSecret = Optional.empty();
+
+    IdentityConfig config() {
+        try {
+            return new IdentityConfig(
+                    everybody || readonly,
+                    everybody || readwrite,
+                    everybody || frameworks,
+                    credentials.isPresent() ? Credentials.read(path(credentials.get())) : Credentials.NONE,
+                    (acls.isPresent() ? readAcls(acls.get()) : Acls.NONE)
+                            .onlyIn(roles.stream().map(Role::new).collect(Collectors.toUnmodifiableSet()))
+                            .submittingRoot(rootSubmissions),
+                    clusterSecret,
+                    launchPolicy
+                            .map(file -> UserFile.read(path(file).toString(), LaunchPolicyReader::read))
+                            .orElse(LaunchPolicy.NONE));
+        } catch (NoSuchFileException missing) {
+            throw FailedException.usage(
+                    "Cannot load --credentials or --acls.",
+                    "File '%s' does not exist.".formatted(missing.getFile()),
+                    "Create the file or correct the path.");
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw FailedException.usage(
+                    "Invalid value for --credentials, --acls or --roles.",
+                    String.valueOf(unusable.getMessage()),
+                    "Fix the error above and retry.");
+        }
+    }
+
+    private static Acls readAcls(String fileOrJson) {
+        return fileOrJson.stripLeading().startsWith("{")
+                ? Acls.parse(fileOrJson)
+                : UserFile.read(path(fileOrJson).toString(), Acls::parse);
+    }
+
+    private static Path path(String said) {
+        return Path.of(said.startsWith(FILE) ? said.substring(FILE.length()) : said);
+    }
+}

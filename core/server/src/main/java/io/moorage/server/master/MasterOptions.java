@@ -1,0 +1,213 @@
+package io.moorage.server.master;
+
+import io.moorage.api.FaultDomain;
+import io.moorage.api.MinAllocatable;
+import io.moorage.api.PluginId;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.engine.AllocationConfig;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.Sorters;
+import io.moorage.engine.Sorters.Sorter;
+import io.moorage.master.MasterConfig;
+import io.moorage.master.http.HttpConfig;
+import io.moorage.master.http.HttpConfig.Shown;
+import io.moorage.master.outbound.AllowedDestination;
+import io.moorage.master.plugins.ChosenAllocator;
+import io.moorage.master.usage.report.Prices;
+import io.moorage.server.options.HostVerb;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What can be said of a master, alone or as a part of up. */
+public final class MasterOptions {
+    /** Ten years. */
+    private static final int AGE_SECONDS_MAX = 10 * 365 * 86_400;
+
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            description = "master listen address (default: ${DEFAULT-VALUE}); port 0 picks a free port")
+    private String http = "127.0.0.1:5050";
+
+    @Option(
+            names = "--http-names",
+            paramLabel = "NAME",
+            split = ",",
+            description = "hostnames that the master accepts in requests, in addition to its address (default: "
+                    + "localhost, or any name when listening on a non-loopback address)")
+    private Set<String> names = Set.of();
+
+    @Option(
+            names = "--trust",
+            paramLabel = "PLUGIN",
+            split = ",",
+            description =
+                    "IDs of installed plugins allowed to call restricted methods such as System.exit, exec and loadLibrary")
+    private Set<String> trusted = Set.of();
+
+    @Option(
+            names = "--allow-http",
+            paramLabel = "PLUGIN=URL",
+            split = ",",
+            description = "let a plugin send HTTP requests to URLs with this prefix; may be repeated (default: none)")
+    private List<String> destinations = List.of();
+
+    @Option(
+            names = "--offer-timeout",
+            paramLabel = "SECONDS",
+            description = "time before an unanswered offer is rescinded (default: ${DEFAULT-VALUE})")
+    private int offerTimeout = 60;
+
+    @Option(
+            names = "--offers-max",
+            paramLabel = "N",
+            description = "maximum outstanding offers per framework (default: the number of agents)")
+    private int offersMax = AllocationConfig.OFFERS_UNBOUNDED;
+
+    @Option(
+            names = "--min-allocatable-resources",
+            paramLabel = "TEXT",
+            description = "minimum resources for an offer; separate alternatives with '|' (default: ${DEFAULT-VALUE})")
+    private String minAllocatable = "cpus:0.01|mem:32";
+
+    @Option(
+            names = "--fair-sharing-excluded-resource-names",
+            paramLabel = "NAME",
+            split = ",",
+            description = "resources excluded from fair sharing, such as gpus")
+    private Set<String> excluded = Set.of();
+
+    @Option(
+            names = "--role-sorter",
+            paramLabel = "drf|random",
+            description =
+                    "order in which roles receive offers: lowest share first, or weighted random (default: ${DEFAULT-VALUE})")
+    private Order roleSorter = Order.drf;
+
+    @Option(
+            names = "--framework-sorter",
+            paramLabel = "drf|random",
+            description = "order in which the frameworks of a role receive offers (default: ${DEFAULT-VALUE})")
+    private Order frameworkSorter = Order.drf;
+
+    @Option(
+            names = "--filter-gpu-resources",
+            paramLabel = "true|false",
+            arity = "1",
+            description =
+                    "offer agents with GPUs only to frameworks with the GPU_RESOURCES capability (default: ${DEFAULT-VALUE})")
+    private boolean filterGpuResources = true;
+
+    @Option(
+            names = "--registry-max-agent-age",
+            paramLabel = "SECONDS",
+            description = "time before an unreachable agent is considered gone (default: ${DEFAULT-VALUE}, two weeks)")
+    private int unreachableAgentAge = (int) EngineConfig.UNREACHABLE_AGENT_AGE.toSeconds();
+
+    @Option(
+            names = "--preempt-after",
+            paramLabel = "SECONDS",
+            description = "how long a role can stay below its guarantee before lower-priority tasks are preempted "
+                    + "(default: never preempt)")
+    private Optional<Integer> preemptAfter = Optional.empty();
+
+    @Option(
+            names = "--decisions-kept",
+            paramLabel = "COUNT",
+            description =
+                    "offer outcomes to keep per framework for 'moor explain' (default: ${DEFAULT-VALUE}, at most 1000)")
+    private int decisionsKept = EngineConfig.DECISIONS_KEPT;
+
+    @Option(
+            names = "--allocator",
+            paramLabel = "NAME[@sha256:DIGITS]",
+            description = "allocator: drf, bin-packing, or the ID and expected SHA-256 of an allocator zip in "
+                    + "DATA/plugins (default: ${DEFAULT-VALUE})")
+    private String allocator = "drf";
+
+    @Option(
+            names = "--prices",
+            paramLabel = "PRICES",
+            description = "hourly prices for usage reports, such as cpus=0.04,mem=0.005,currency=USD (default: none)")
+    private Optional<String> prices = Optional.empty();
+
+    @Mixin
+    private IdentityOptions identity = new IdentityOptions();
+
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
+
+    @Option(
+            names = "--grid-port",
+            paramLabel = "PORT",
+            description =
+                    "loopback port of the grid; if it is taken, the next free one is used (default: ${DEFAULT-VALUE})")
+    private int gridPort = MasterConfig.GRID_PORT;
+
+    /** As Mesos' flags name them. */
+    private enum Order {
+        drf(Sorter.DRF),
+        random(Sorter.RANDOM);
+
+        private final Sorter sorter;
+
+        Order(Sorter sorter) {
+            this.sorter = sorter;
+        }
+    }
+
+    public MasterFlags flags(
+            boolean insecureListen, Optional<FaultDomain> domain, Map<PluginId, Map<String, String>> pluginSettings) {
+        var address = MasterAddress.parse(http, "--http");
+        var asking = identity.config();
+        if (gridPort < 1 || gridPort > 65_535) {
+            throw FailedException.usage(
+                    "Invalid value for --grid-port: %d.".formatted(gridPort),
+                    "Expected a port from 1 to 65535.",
+                    "Example: --grid-port " + MasterConfig.GRID_PORT);
+        }
+        try {
+            return new MasterFlags(
+                    new HttpConfig(
+                            address.host(),
+                            address.port(),
+                            insecureListen,
+                            names,
+                            Shown.NOTHING,
+                            tls.config(asking.secret().isPresent())),
+                    trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
+                    destinations.stream().map(AllowedDestination::parse).toList(),
+                    pluginSettings,
+                    HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
+                    HostVerb.seconds("--offer-timeout", offerTimeout),
+                    new AllocationConfig(
+                            filterGpuResources,
+                            domain,
+                            offersMax,
+                            MinAllocatable.parse(minAllocatable),
+                            excluded,
+                            new Sorters(roleSorter.sorter, frameworkSorter.sorter, new SecureRandom().nextLong())),
+                    Math.clamp(decisionsKept, 0, 1_000),
+                    preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
+                    Optional.of(allocator).filter(name -> !name.equals("drf")).map(ChosenAllocator::parse),
+                    prices.map(Prices::parse),
+                    asking,
+                    gridPort,
+                    List.of(),
+                    false);
+        } catch (IllegalArgumentException malformed) {
+            throw FailedException.usage(
+                    "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max, "
+                            + "--prices or --min-allocatable-resources.",
+                    String.valueOf(malformed.getMessage()),
+                    "Fix the error above and retry.");
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.moorage.server.master;
+
+import io.moorage.api.Role;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.engine.state.DecidedRole;
+import io.moorage.master.http.HttpConfig.Shown;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.server.discovery.DnsOption;
+import io.moorage.server.mesos.MesosArguments;
+import io.moorage.server.options.DomainOption;
+import io.moorage.server.options.HostVerb;
+import io.moorage.server.options.LogOption;
+import io.moorage.server.options.MesosVersionOption;
+import io.moorage.server.process.StartCache;
+import io.moorage.server.process.Stopping;
+import io.moorage.server.tokens.OwnerToken;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "master",
+        description = "Run a master in the foreground; SIGTERM or Ctrl-C stops it cleanly.",
+        footer = {"", "Also accepts mesos-master flags; see docs/reference/mesos-flags.md."})
+public final class MasterVerb extends HostVerb {
+    @Mixin
+    private MasterOptions options = new MasterOptions();
+
+    @Mixin
+    private DomainOption domain = new DomainOption();
+
+    @Mixin
+    private DnsOption dns = new DnsOption();
+
+    @Mixin
+    private LogOption log = new LogOption();
+
+    @Mixin
+    private MesosVersionOption version = new MesosVersionOption();
+
+    @Option(
+            names = "--agent-reregister-timeout",
+            paramLabel = "SECONDS",
+            description = "time for agents to reregister after a failover before they are marked unreachable; for a "
+                    + "lost connection, the ping limit also applies (default: ${DEFAULT-VALUE})")
+    private int agentReregisterTimeout = 75;
+
+    @Option(
+            names = "--agent-ping-timeout",
+            paramLabel = "SECONDS",
+            description = "interval between agent pings (default: ${DEFAULT-VALUE})")
+    private int agentPingTimeout = 15;
+
+    @Option(
+            names = "--max-agent-ping-timeouts",
+            paramLabel = "N",
+            description = "consecutive missed pings before an agent is marked unreachable (default: ${DEFAULT-VALUE})")
+    private int agentPingsMissed = 5;
+
+    @Option(
+            names = "--hostname",
+            paramLabel = "NAME",
+            description = "hostname advertised to Mesos frameworks and tools (default: the master's address)")
+    private Optional<String> hostname = Optional.empty();
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "cluster name, reported in the Mesos /state endpoint")
+    private Optional<String> cluster = Optional.empty();
+
+    @Option(
+            names = "--masters",
+            paramLabel = "HOST:PORT",
+            description =
+                    "HTTP addresses of the 3, 5 or 7 initial masters, including this one; use the same list on each (default: a single master)")
+    private Optional<String> masters = Optional.empty();
+
+    @Option(
+            names = "--join",
+            paramLabel = "HOST:PORT",
+            description = "masters of a running cluster; this master waits until 'moor masters add' adds it")
+    private Optional<String> join = Optional.empty();
+
+    @Option(names = "--quorum", paramLabel = "N", description = "quorum size; must equal a majority of the masters")
+    private Optional<Integer> quorum = Optional.empty();
+
+    @Option(
+            names = "--weights",
+            paramLabel = "ROLE=WEIGHT",
+            split = ",",
+            description = "initial role weights, used until weights are set at runtime")
+    private Map<String, Double> weights = Map.of();
+
+    public MasterVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    private Map<Role, Double> firstWeights() {
+        var first = new LinkedHashMap<Role, Double>();
+        try {
+            weights.forEach((role, weight) -> first.put(new Role(role), weight));
+        } catch (IllegalArgumentException malformed) {
+            throw refusedWeights(String.valueOf(malformed.getMessage()));
+        }
+        first.forEach((role, weight) -> DecidedRole.wrongWeight(role, weight).ifPresent(wrong -> {
+            throw refusedWeights(wrong);
+        }));
+        return first;
+    }
+
+    private List<MasterAddress> places() {
+        if (join.isPresent() && (masters.isPresent() || quorum.isPresent())) {
+            throw FailedException.usage(
+                    "Cannot combine --join with --masters or --quorum.",
+                    "A joining master gets the member list from the cluster.",
+                    "Use --masters only for a new cluster.");
+        }
+        var places =
+                masters.map(text -> MasterFlags.addresses(text, "--masters")).orElse(List.of());
+        int majority = places.size() / 2 + 1;
+        if (quorum.isPresent() && quorum.get() != majority) {
+            throw FailedException.usage(
+                    "Invalid value for --quorum: %d.".formatted(quorum.get()),
+                    places.isEmpty()
+                            ? "There is only one master because --masters lists no others."
+                            : "A majority of %d masters is %d.".formatted(places.size(), majority),
+                    "Pass the full list to every master: --masters HOST:PORT,HOST:PORT,HOST:PORT. --quorum is optional.");
+        }
+        return places;
+    }
+
+    private static FailedException refusedWeights(String why) {
+        return FailedException.usage("Invalid value for --weights.", why, "Example: web=2,batch=0.5");
+    }
+
+    @Override
+    public String[] prepare(CommandLine command, String... args) {
+        return super.prepare(command, MesosArguments.translate(surroundings(), args));
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        applyLogFormat();
+        var first = firstWeights();
+        var places = places();
+        var flags = options.flags(insecureListen(), domain.domain(), pluginSettings())
+                .shownAs(new Shown(hostname, cluster));
+        var names = dns.listen(this);
+        var master = RunningMaster.start(
+                surroundings(),
+                data(),
+                join.map(text -> flags.join(MasterFlags.addresses(text, "--join")))
+                        .orElseGet(() -> flags.among(places)),
+                new AgentPatience(
+                        seconds("--agent-reregister-timeout", agentReregisterTimeout),
+                        seconds("--agent-ping-timeout", agentPingTimeout),
+                        agentPingsMissed),
+                log.open(data(), "master"));
+        master.weighFirst(first);
+        names.ifPresent(server ->
+                server.follow(OwnerToken.access(List.of(master.address()), flags.identity(), data(), surroundings())));
+        answerLine(Json.object().put("url", master.url()).put("data", data().toString()));
+        var peers = master.master().peers();
+        int count = peers.members().size();
+        say("Master listening on %s%s; data in '%s'."
+                .formatted(master.url(), count == 1 ? "" : " as one of %d".formatted(count), data()));
+        if (!peers.isMember()) {
+            say("Waiting to be added to the cluster. Run: moor masters add %s".formatted(peers.self()));
+        }
+        StartCache.makeUnlessUsed(surroundings());
+        Stopping.onSignal(master, master.ended(), surroundings(), () -> "The master has stopped.");
+        return ExitCode.OK;
+    }
+}

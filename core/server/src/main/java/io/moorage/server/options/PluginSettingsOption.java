@@ -1,0 +1,47 @@
+package io.moorage.server.options;
+
+import io.moorage.api.PluginId;
+import io.moorage.cli.client.FailedException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The plugin settings of a master or an agent, from its flags and its config file. */
+final class PluginSettingsOption {
+    @Option(
+            names = "--set",
+            paramLabel = "PLUGIN.KEY=VALUE",
+            description = "a plugin setting; may be repeated. In a config file: plugin.PLUGIN.KEY=VALUE")
+    private Map<String, String> flags = new TreeMap<>();
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
+    Map<PluginId, Map<String, String>> byPlugin() {
+        var byPlugin = new HashMap<PluginId, Map<String, String>>();
+        for (var source : List.of(ConfigFile.pluginSettings(Objects.requireNonNull(command)), flags)) {
+            source.forEach((name, value) -> {
+                var parts = name.split(name.contains("/") ? "/" : "[.]", 2);
+                try {
+                    if (parts.length < 2 || parts[1].isEmpty()) {
+                        throw new IllegalArgumentException("The name needs both a plugin ID and a key.");
+                    }
+                    byPlugin.computeIfAbsent(new PluginId(parts[0]), id -> new TreeMap<>())
+                            .put(parts[1], value);
+                } catch (IllegalArgumentException e) {
+                    throw FailedException.usage(
+                            "Invalid plugin setting '%s'.".formatted(name),
+                            String.valueOf(e.getMessage()),
+                            "Write PLUGIN.KEY=VALUE, or PLUGIN/KEY=VALUE if the plugin ID contains a dot.");
+                }
+            });
+        }
+        return byPlugin;
+    }
+}

@@ -1,0 +1,246 @@
+package io.moorage.server.plugins;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.agent.daemon.plugins.RequestSpool.Action;
+import io.moorage.agent.daemon.plugins.RequestSpool.Request;
+import io.moorage.api.AgentPluginStatus;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.CurrentMaster;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.text.Words;
+import io.moorage.hosting.SettingChanges;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Installs, restarts and removes a plugin on the master, on this host's agents, or on both. */
+public final class PluginChanges {
+    public static final String ROUTE = "/moorage/v1/plugins";
+
+    private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
+    private static final Pattern FAILED_ACTION =
+            Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
+
+    private final Surroundings surroundings;
+    private final Supplier<MasterClient> master;
+    private final Optional<Path> data;
+    private final boolean masterNamed;
+    private final Consumer<String> print;
+
+    /**
+     * Creates the operations. Each prints its progress and returns its JSON output.
+     *
+     * @param masterNamed whether the operator named a master, which may belong to another cluster than the local agents
+     */
+    public PluginChanges(
+            Surroundings surroundings,
+            Supplier<MasterClient> master,
+            Optional<Path> data,
+            boolean masterNamed,
+            Consumer<String> print) {
+        this.surroundings = surroundings;
+        this.master = master;
+        this.data = data;
+        this.masterNamed = masterNamed;
+        this.print = print;
+    }
+
+    public ObjectNode install(String name, SettingChanges settings) throws InterruptedException {
+        var found = InstallableZip.find(name, surroundings);
+        var failure = "Cannot install '%s'.".formatted(name);
+        var agents = localAgents();
+        boolean onAgents = found.forAgents() && !agents.directories().isEmpty();
+        if (!onAgents && !found.forMaster()) {
+            throw FailedException.refused(
+                    failure,
+                    "It is an agent plugin, and no running agent of this cluster was found in '%s'."
+                            .formatted(agents.data()),
+                    "Run this on each agent's host, as the agent's user, with its --data DIR. For a stopped agent, copy '%s' to DIR/agent-plugins/."
+                            .formatted(found.zip().file()));
+        }
+        var output = Json.object();
+        if (found.forMaster() && (!onAgents || OperatorZips.hasMaster(agents.data()))) {
+            merge(output, installOnMaster(found.zip().file(), settings, failure));
+        } else if (found.forMaster()) {
+            print.accept("The zip also holds a scheduler. Install it on the master's host too.");
+        }
+        if (onAgents) {
+            var request = new Request(Action.INSTALL, found.zip().id().value(), settings);
+            var done = agents.send(request, Optional.of(found.zip().file()), failure);
+            var plugin = done.firstEntry().getValue();
+            print.accept("%s %s is running on %s, SHA-256 %s."
+                    .formatted(plugin.id(), plugin.version(), Words.count(done.size(), "agent"), plugin.sha256()));
+            print.accept("It provides: %s.".formatted(plugin.provides()));
+            printProblems(done);
+            merge(output, json(done));
+        } else if (found.forAgents()) {
+            print.accept("The zip also holds agent extensions. Install it on each agent's host too.");
+        }
+        return output;
+    }
+
+    private JsonNode installOnMaster(Path file, SettingChanges settings, String failure) {
+        var client = master.get();
+        var copied = OperatorZips.of(client.address(), data, surroundings).copy(file);
+        var response = client.post(
+                ROUTE, Optional.of(body(settings).put("file", copied.name()).put("sha256", copied.sha256())));
+        if (!response.ok() && !response.unavailable()) {
+            copied.undo();
+        }
+        var plugin = checked(response, failure, REMEDY);
+        var paths = Json.elements(plugin.path("paths")).stream()
+                .map(JsonNode::asText)
+                .toList();
+        print.accept("%s %s is running, SHA-256 %s."
+                .formatted(
+                        plugin.path("id").asText(),
+                        plugin.path("version").asText(),
+                        plugin.path("sha256").asText()));
+        print.accept("Framework: '%s'. HTTP paths: %s."
+                .formatted(plugin.path("framework").asText(), paths.isEmpty() ? "none" : String.join(", ", paths)));
+        printKinds(client, plugin.path("id").asText());
+        return plugin;
+    }
+
+    /** A master of 0.1 has no such route, and its response names no kinds. */
+    private void printKinds(MasterClient client, String id) {
+        var kinds = Json.elements(client.get("/moorage/v1/workloads").json().path("kinds")).stream()
+                .filter(kind -> kind.path("plugin").asText().equals(id))
+                .map(kind -> kind.path("name").asText())
+                .toList();
+        if (!kinds.isEmpty()) {
+            print.accept("Workload kinds: %s.".formatted(String.join(", ", kinds)));
+        }
+    }
+
+    public ObjectNode remove(String id) throws InterruptedException {
+        var failure = "Cannot remove plugin '%s'.".formatted(id);
+        var agents = localAgents().having(id);
+        boolean onMaster = concernsMaster(agents, id);
+        var done = agents.send(new Request(Action.REMOVE, id, SettingChanges.NONE), Optional.empty(), failure);
+        var output = json(done);
+        if (!done.isEmpty()) {
+            print.accept("Removed plugin '%s' from %s. Running tasks are not affected."
+                    .formatted(id, Words.count(done.size(), "agent")));
+        }
+        if (onMaster || done.isEmpty()) {
+            merge(output, checked(master.get().delete(ROUTE + MasterClient.path(id)), failure));
+            print.accept("Removed plugin '%s'.".formatted(id));
+        }
+        return output;
+    }
+
+    public ObjectNode restart(String id, SettingChanges settings, Optional<Boolean> outOfProcess)
+            throws InterruptedException {
+        var failure = "Cannot restart plugin '%s'.".formatted(id);
+        var agents = localAgents().having(id);
+        boolean onMaster = concernsMaster(agents, id);
+        if (!onMaster && outOfProcess.orElse(false)) {
+            throw FailedException.refused(
+                    failure, "Agent plugins always run in the agent's process.", "Omit --out-of-process.");
+        }
+        var done = agents.send(new Request(Action.RESTART, id, settings), Optional.empty(), failure);
+        var output = json(done);
+        if (!done.isEmpty()) {
+            print.accept("Restarted %s on %s.".formatted(id, Words.count(done.size(), "agent")));
+            printProblems(done);
+        }
+        if (onMaster || done.isEmpty()) {
+            var body = body(settings);
+            outOfProcess.ifPresent(outside -> body.put("out_of_process", outside));
+            var plugin =
+                    checked(master.get().post(ROUTE + MasterClient.path(id) + "/restart", Optional.of(body)), failure);
+            print.accept("Restarted %s %s%s."
+                    .formatted(
+                            id,
+                            plugin.path("version").asText(),
+                            plugin.path("out_of_process").asBoolean()
+                                    ? " in " + plugin.path("place").asText()
+                                    : ""));
+            merge(output, plugin);
+        }
+        return output;
+    }
+
+    /** A command aimed at another cluster must not change the agents of this host's {@code moor up}. */
+    private LocalAgents localAgents() {
+        var agents = LocalAgents.find(data, surroundings);
+        boolean otherCluster = data.isEmpty()
+                && masterNamed
+                && CurrentMaster.read(surroundings)
+                        .filter(up -> !up.address()
+                                .authority()
+                                .equals(master.get().address().authority()))
+                        .isPresent();
+        return otherCluster ? new LocalAgents(agents.data(), List.of()) : agents;
+    }
+
+    /** Removing a plugin from one agent's host must not remove its scheduler from the whole cluster. */
+    private static boolean concernsMaster(LocalAgents agents, String id) {
+        return agents.directories().isEmpty() || OperatorZips.hasPlugin(agents.data(), id);
+    }
+
+    private static JsonNode checked(Answer response, String failure) {
+        return checked(
+                response,
+                failure,
+                response.notFound()
+                        ? "For an agent plugin, run this on the agent's host, as its user, with its --data DIR."
+                        : REMEDY);
+    }
+
+    /** The master's message starts with the failed action, which {@code failure} already names. */
+    private static JsonNode checked(Answer response, String failure, String remedy) {
+        try {
+            return response.orFail(failure, remedy).json();
+        } catch (FailedException e) {
+            var cause = FAILED_ACTION
+                    .matcher(e.why())
+                    .replaceFirst(match -> match.group(1).toUpperCase(Locale.ROOT));
+            throw new FailedException(e.exitCode(), e.what(), cause, e.remedy());
+        }
+    }
+
+    private void printProblems(Map<Path, AgentPluginStatus> done) {
+        done.values().stream()
+                .map(AgentPluginStatus::reason)
+                .filter(reason -> !reason.isEmpty())
+                .distinct()
+                .forEach(reason -> print.accept("Warning: " + reason));
+    }
+
+    /** Omits empty settings, which a master of the first release would reject. */
+    private static ObjectNode body(SettingChanges settings) {
+        var body = Json.object();
+        settings.unset().forEach(key -> body.withObjectProperty("settings").putNull(key));
+        settings.set()
+                .forEach((key, value) -> body.withObjectProperty("settings").put(key, value));
+        return body;
+    }
+
+    private static ObjectNode json(Map<Path, AgentPluginStatus> done) {
+        var output = Json.object();
+        done.forEach((agent, plugin) -> output.put("id", plugin.id())
+                .withArrayProperty("agents")
+                .addObject()
+                .put("data", agent.toString())
+                .put("version", plugin.version())
+                .put("sha256", plugin.sha256())
+                .put("state", plugin.state())
+                .put("reason", plugin.reason()));
+        return output;
+    }
+
+    private static void merge(ObjectNode output, JsonNode fields) {
+        fields.forEachEntry(output::set);
+    }
+}

@@ -1,0 +1,102 @@
+package io.moorage.server.plugins;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.HostVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * A new Maven project for a plugin, written from the templates beside this class.
+ *
+ * @param kind one of {@link #KINDS}
+ */
+public record PluginProject(String kind, Path directory) {
+    public static final List<String> KINDS = List.of("scheduler", "isolator", "resource-type");
+
+    /** Returns the plugin ID, which is the directory's name in lower case. */
+    public String id() {
+        return Objects.toString(directory.toAbsolutePath().normalize().getFileName(), "")
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[ _.]", "-");
+    }
+
+    /** Returns the commands that build and try the plugin. */
+    public List<String> nextSteps() {
+        return List.of(
+                "mvn package",
+                "moor plugin install target/%s-1.0.zip".formatted(id()),
+                kind.equals("scheduler") ? "moor frameworks" : "moor run service.json");
+    }
+
+    /** Writes the project. Overwrites nothing. */
+    public void write() {
+        var failure = "Cannot create a plugin project in '%s'.".formatted(directory);
+        if (!id().matches("[a-z][a-z0-9-]{0,58}(?<!-)")) {
+            throw FailedException.usage(
+                    failure,
+                    "The directory's name becomes the plugin ID, and '%s' is not a valid one.".formatted(id()),
+                    "Use fewer than 60 letters, digits and inner hyphens, starting with a letter.");
+        }
+        var files = files();
+        for (var file : files.keySet()) {
+            if (Files.exists(file)) {
+                throw FailedException.refused(
+                        failure, "'%s' already exists.".formatted(file), "Choose a new directory.");
+            }
+        }
+        try {
+            for (var file : files.entrySet()) {
+                Files.createDirectories(file.getKey().toAbsolutePath().resolveSibling(""));
+                Files.writeString(file.getKey(), render(file.getValue()));
+            }
+        } catch (IOException e) {
+            throw FailedException.refused(failure, e.toString(), "Choose a writable directory.");
+        }
+    }
+
+    /** Returns the template of each file. */
+    private Map<Path, String> files() {
+        var files = new TreeMap<Path, String>();
+        List.of("pom.xml", "plugin-zip.xml", "plugin.properties")
+                .forEach(name -> files.put(directory.resolve(name), name));
+        var classes = switch (kind) {
+            case "scheduler" -> List.of("Scheduler", "SchedulerFactory", "SchedulerTest");
+            case "isolator" -> List.of("Isolator", "IsolatorTest");
+            default -> List.of("ResourceType", "ResourceTypeTest");
+        };
+        for (var suffix : classes) {
+            var path = "src/%s/java/demo/%s%s.java"
+                    .formatted(suffix.endsWith("Test") ? "test" : "main", classPrefix(), suffix);
+            files.put(directory.resolve(path), suffix + ".java");
+        }
+        if (!kind.equals("scheduler")) {
+            files.put(directory.resolve("service.json"), kind + ".json");
+        }
+        return files;
+    }
+
+    private String render(String template) throws IOException {
+        try (var in = Objects.requireNonNull(PluginProject.class.getResourceAsStream(template + ".template"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("{{id}}", id())
+                    .replace("{{api}}", kind.equals("scheduler") ? "workload" : "api")
+                    .replace("{{Name}}", classPrefix())
+                    .replace("{{NAME}}", id().toUpperCase(Locale.ROOT).replace('-', '_'))
+                    .replace("{{version}}", HostVersion.text());
+        }
+    }
+
+    private String classPrefix() {
+        return Pattern.compile("(?:^|-+)(.)")
+                .matcher(id())
+                .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,68 @@
+package io.moorage.server.tokens;
+
+import io.moorage.cli.client.Authorities;
+import io.moorage.cli.client.CurrentMaster;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.RotatingMasters;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.Tokens;
+import io.moorage.trust.ClusterSecret;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How the first token is issued: who can read a master's secret may do everything there, and needs no other proof. */
+public final class OwnerToken {
+    private OwnerToken() {}
+
+    /**
+     * One that lives for minutes.
+     *
+     * @param named the secret's file; else that of the master which {@code up} started here is looked for
+     * @return nothing if there is none that this user may read
+     */
+    public static Optional<String> make(Optional<Path> named, Surroundings surroundings) throws IOException {
+        var file = named.isPresent() ? named : found(surroundings);
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Tokens(ClusterSecret.read(file.get()))
+                        .ownersFrom(surroundings.clock().instant()));
+    }
+
+    /** Returns access to masters that this process started, with a fresh token for each request if they need one. */
+    public static MasterApi access(
+            List<MasterAddress> masters, IdentityConfig identity, Path masterData, Surroundings surroundings) {
+        var clients = masters.stream()
+                .map(address -> new MasterClient(address, "--http").believing(new Authorities(surroundings)))
+                .toList();
+        var secret = identity.secret().orElse(masterData.resolve("secret"));
+        return new RotatingMasters(() -> identity.asksSomebody()
+                ? clients.stream()
+                        .map(client -> client.bearing(of(secret, surroundings)))
+                        .toList()
+                : clients);
+    }
+
+    /** By a secret that must be there. */
+    public static String of(Path secret, Surroundings surroundings) {
+        try {
+            return make(Optional.of(secret), surroundings).orElseThrow();
+        } catch (IOException unusable) {
+            throw new UncheckedIOException(unusable);
+        }
+    }
+
+    private static Optional<Path> found(Surroundings surroundings) {
+        return CurrentMaster.read(surroundings).map(CurrentMaster::data).stream()
+                .flatMap(data -> Stream.of(data.resolve("master/secret"), data.resolve("secret")))
+                .filter(Files::isReadable)
+                .findFirst();
+    }
+}

@@ -1,0 +1,213 @@
+package io.moorage.server.tokens;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.Credential;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.Ttl;
+import io.moorage.cli.text.Table;
+import io.moorage.trust.Authority;
+import io.moorage.trust.Certificates;
+import io.moorage.trust.ClusterSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "token",
+        description = "Create, list and revoke authentication tokens for users and frameworks.",
+        footer = {
+            "",
+            "create NAME [--ttl 12h] [--role ROLE] [--read-only]    create a token for NAME; it is printed only once",
+            "list                                                   list valid tokens, without their secrets",
+            "revoke ID|NAME                                         immediately revoke one token, or all tokens of NAME",
+            "",
+            "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in " + "~/.moor/tokens.",
+            "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
+        })
+public final class TokenVerb extends AskingVerb {
+    private static final String ROOT = "/moorage/v1/tokens";
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+
+    enum Action {
+        create,
+        list,
+        revoke
+    }
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.list;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "principal name or token ID")
+    private Optional<String> name = Optional.empty();
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            description = "token lifetime, such as 30m, 12h or 7d (default: ${DEFAULT-VALUE}; at most 90d)")
+    private String ttl = "12h";
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            split = ",",
+            description = "restrict the token to this role and its descendants")
+    private List<String> roles = List.of();
+
+    @Option(names = "--read-only", description = "restrict the token to read-only requests")
+    private boolean readOnly;
+
+    @Option(names = "--save", description = "save the token in ~/.moor/tokens for this cluster instead of printing it")
+    private boolean save;
+
+    @Option(
+            names = "--secret",
+            paramLabel = "FILE",
+            description = "the master's secret file (default: the one created by 'moor up')")
+    private Optional<Path> secret = Optional.empty();
+
+    public TokenVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        return switch (action) {
+            case create -> create();
+            case list -> list();
+            case revoke -> revoke();
+        };
+    }
+
+    /** As who one is, and if that is not enough, as the owner of the master's secret. */
+    private Answer ask(Function<MasterClient, Answer> question) {
+        var master = master();
+        var answer = question.apply(master);
+        if (answer.status() != UNAUTHORIZED && answer.status() != FORBIDDEN) {
+            return answer;
+        }
+        try {
+            return OwnerToken.make(secret.or(() -> ofCluster(master)), surroundings())
+                    .map(token -> question.apply(master.bearing(token)))
+                    .orElse(answer);
+        } catch (IOException unusable) {
+            throw FailedException.refused(
+                    "Cannot load the master's secret.",
+                    String.valueOf(unusable.getMessage()),
+                    "Specify another file with --secret, or set MOOR_TOKEN.");
+        }
+    }
+
+    /** Where 'moor cluster init' puts the secret of masters that speak https. */
+    private Optional<Path> ofCluster(MasterClient master) {
+        return Optional.of(surroundings().moorHome().resolve("cluster.secret"))
+                .filter(file -> master.address().secure() && Files.isReadable(file))
+                .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)));
+    }
+
+    private static boolean isSecretOf(String cluster, Path file) {
+        try {
+            return cluster.equals(Certificates.fingerprint(
+                    Authority.of(ClusterSecret.read(file)).certificate()));
+        } catch (IOException unusable) {
+            return true; // The attempt to use it reports the error.
+        }
+    }
+
+    private ExitCode create() {
+        var principal = named("create", "moor token create ann --ttl 12h");
+        var body = Json.object()
+                .put("principal", principal)
+                .put("ttlSeconds", Ttl.parse(ttl).toSeconds())
+                .put("readOnly", readOnly);
+        var within = body.putArray("roles");
+        roles.forEach(within::add);
+        var answer = ask(master -> master.post(ROOT, Optional.of(body)))
+                .orFail("Cannot create the token.", "Run 'moor help token' for usage.");
+        var token = answer.json().path("token").asText();
+        if (save) {
+            var master = master().bearing(token);
+            var file = Credential.save(master, token, surroundings());
+            MasterSearch.rememberMembers(master, surroundings());
+            say("Saved the token for '%s' in '%s'. moor will use it for %s until %s."
+                    .formatted(
+                            principal,
+                            file,
+                            master.cluster().isPresent() ? "all masters of this cluster" : master.address(),
+                            answer.json().path("expiresAt").asText()));
+            return ExitCode.OK;
+        }
+        answer(answer.json());
+        say(token);
+        return ExitCode.OK;
+    }
+
+    private ExitCode list() {
+        var answer = ask(master -> master.get(ROOT))
+                .orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
+        answer(answer.json());
+        var tokens = Json.elements(answer.json().path("tokens"));
+        if (tokens.isEmpty()) {
+            say("No tokens. Create one with 'moor token create NAME'.");
+            return ExitCode.OK;
+        }
+        var table = new Table("ID", "NAME", "ROLES", "ACCESS", "EXPIRES");
+        for (var token : tokens) {
+            var confined = Json.elements(token.path("roles")).stream()
+                    .map(JsonNode::asText)
+                    .toList();
+            table.row(
+                    token.path("id").asText(),
+                    token.path("principal").asText(),
+                    confined.isEmpty() ? "all" : String.join(",", confined),
+                    token.path("readOnly").asBoolean() ? "read-only" : "read-write",
+                    token.path("expiresAt").asText());
+        }
+        say((Object) table);
+        return ExitCode.OK;
+    }
+
+    private ExitCode revoke() {
+        var wanted = named("revoke", "moor token revoke ann");
+        var known = ask(master -> master.get(ROOT))
+                .orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
+        var ids = Json.elements(known.json().path("tokens")).stream()
+                .filter(token -> wanted.equals(token.path("id").asText())
+                        || wanted.equals(token.path("principal").asText()))
+                .map(token -> token.path("id").asText())
+                .toList();
+        if (ids.isEmpty()) {
+            throw FailedException.refused(
+                    "Token '%s' not found.".formatted(wanted),
+                    "No valid token has this ID or principal. It may have expired.",
+                    "List valid tokens with 'moor token list'.");
+        }
+        for (var id : ids) {
+            ask(master -> master.delete(ROOT + MasterClient.path(id)))
+                    .orFail(
+                            "Cannot revoke token '%s'.".formatted(id),
+                            "List the remaining tokens with 'moor token list'.");
+            say("Revoked token '%s'.".formatted(id));
+        }
+        answer(Json.object().put("revoked", ids.size()));
+        return ExitCode.OK;
+    }
+
+    private String named(String verb, String example) {
+        return name.orElseThrow(() -> FailedException.usage(
+                "Invalid arguments for 'moor token %s'.".formatted(verb), "A name is required.", example));
+    }
+}

@@ -1,0 +1,113 @@
+package io.moorage.server.up;
+
+import io.moorage.agent.runtime.isolation.CgroupIsolator;
+import io.moorage.cli.client.FailedException;
+import io.moorage.server.agent.AgentPart;
+import io.moorage.server.agent.DockerPart;
+import io.moorage.server.agent.LeftTasks;
+import io.moorage.server.process.HostProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** Ends what {@code up} started on a data directory, and nothing else. */
+public final class Down {
+    private static final Duration STOP_MAX = Duration.ofSeconds(30);
+
+    private final UpFiles files;
+
+    /**
+     * What came of it.
+     *
+     * @param pid of the process that was stopped; absent if none ran
+     * @param forced whether it did not stop when asked
+     */
+    public record Report(Optional<Long> pid, boolean forced, int tasksEnded, int tasksKept) {}
+
+    public Down(Path data) {
+        files = new UpFiles(data);
+    }
+
+    public Report run(boolean keepTasks, boolean purge) throws InterruptedException {
+        Optional<ProcessHandle> process = files.running().flatMap(UpFiles.Record::process);
+        boolean forced = process.isPresent() && stop(process.get());
+        MasterProcesses.stopOrphans(files.data());
+        var agents = files.agentDirectories();
+        int ended = keepTasks ? 0 : stopTasks(agents);
+        int kept = keepTasks
+                ? agents.stream()
+                        .mapToInt(agent -> new LeftTasks(agent).count() + DockerPart.left(agent))
+                        .sum()
+                : 0;
+        files.remove();
+        if (purge) {
+            purge();
+        }
+        return new Report(process.map(ProcessHandle::pid), forced, ended, kept);
+    }
+
+    /** Stops all agents' tasks in parallel, so that their grace periods overlap. */
+    private static int stopTasks(List<Path> agents) throws InterruptedException {
+        var stops = new ArrayList<Callable<Integer>>();
+        for (var agent : agents) {
+            stops.add(new LeftTasks(agent)::end);
+            stops.add(() -> DockerPart.end(agent));
+        }
+        int stopped = 0;
+        try (var threads = Executors.newCachedThreadPool()) {
+            for (var stop : threads.invokeAll(stops)) {
+                stopped += stop.get();
+            }
+        } catch (ExecutionException failed) {
+            throw FailedException.refused(
+                    "Cannot stop all tasks.", String.valueOf(failed.getCause()), "Fix the error above and retry.");
+        }
+        agents.forEach(agent -> CgroupIsolator.removeLeft(AgentPart.isolation(agent)));
+        return stopped;
+    }
+
+    /** Returns whether the process had to be killed. */
+    static boolean stop(ProcessHandle process) throws InterruptedException {
+        var stopping = new HostProcess(process);
+        process.destroy();
+        if (stopping.awaitEnd(STOP_MAX)) {
+            return false;
+        }
+        process.destroyForcibly();
+        stopping.awaitEnd(STOP_MAX);
+        return true;
+    }
+
+    /** Only a folder that holds what we put there, so that a mistyped --data costs nothing. */
+    private void purge() {
+        Path data = files.data();
+        if (!Files.exists(data)) {
+            return;
+        }
+        if (!Files.isDirectory(files.masterData()) && files.agentDirectories().isEmpty()) {
+            throw FailedException.refused(
+                    "Refusing to delete '%s'.".formatted(data),
+                    "The directory contains no master or agent data, so it was not created by 'moor up'.",
+                    "Pass the same --data as you passed to 'moor up'.");
+        }
+        try (Stream<Path> all = Files.walk(data)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+        } catch (IOException broken) {
+            throw FailedException.refused(
+                    "'%s' was only partly deleted.".formatted(data),
+                    broken.toString(),
+                    "Delete the remaining files manually.");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.moorage.server.up;
+
+import io.moorage.cli.client.CurrentMaster;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Words;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "down", description = "Stop the cluster started by 'moor up' and kill its tasks.")
+public final class DownVerb extends Verb {
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "data directory of the cluster (default: that of the most recent 'moor up')")
+    private Optional<Path> data = Optional.empty();
+
+    @Option(names = "--keep-tasks", description = "leave tasks running; the next 'moor up' recovers them")
+    private boolean keepTasks;
+
+    @Option(names = "--purge", description = "also delete the data: apps, history and task logs")
+    private boolean purge;
+
+    public DownVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        if (keepTasks && purge) {
+            throw FailedException.usage(
+                    "--keep-tasks and --purge are mutually exclusive.",
+                    "Tasks cannot be recovered once their data is deleted.",
+                    "Pass only one of them.");
+        }
+        Optional<CurrentMaster> current = CurrentMaster.read(surroundings());
+        Path folder = data.or(() -> current.map(CurrentMaster::data))
+                .orElseGet(() -> surroundings().moorHome().resolve("data"))
+                .toAbsolutePath()
+                .normalize();
+        Down.Report report = new Down(folder).run(keepTasks, purge);
+        current.filter(c -> c.data().equals(folder)).ifPresent(c -> c.forget(surroundings()));
+        answer(Json.object()
+                .put("data", folder.toString())
+                .put("stopped", report.pid().isPresent())
+                .put("pid", report.pid().orElse(0L))
+                .put("tasksEnded", report.tasksEnded())
+                .put("tasksKept", report.tasksKept())
+                .put("purged", purge));
+        say(report.pid()
+                .map(pid -> "Stopped process %d%s.".formatted(pid, report.forced() ? " (forced)" : ""))
+                .orElse("No cluster is running in '%s'.".formatted(folder)));
+        if (report.tasksEnded() > 0) {
+            say("Killed %s.".formatted(Words.count(report.tasksEnded(), "task")));
+        }
+        if (report.tasksKept() > 0) {
+            say("Left %s running. To recover: moor up --data %s"
+                    .formatted(Words.count(report.tasksKept(), "task"), folder));
+        }
+        if (purge) {
+            say("Removed '%s'.".formatted(folder));
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,41 @@
+package io.moorage.server.up;
+
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.endpoints.ProcessLog;
+import io.moorage.server.master.AgentTimes;
+import io.moorage.server.master.MasterPart;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The masters of {@code moor up}.
+ *
+ * @param ready completes when they are all ready
+ * @param ended completes with the reason when none is running any more
+ */
+record UpMasters(
+        List<MasterAddress> addresses,
+        CompletableFuture<Void> ready,
+        CompletableFuture<String> ended,
+        AutoCloseable running) {
+    /** Starts a single master in this process, or several as child processes. */
+    static UpMasters start(Surroundings surroundings, UpFlags flags, ProcessLog log) throws InterruptedException {
+        var addresses = MasterLayout.prepare(flags);
+        if (!addresses.isEmpty()) {
+            return new MasterProcesses(surroundings, flags, addresses).start();
+        }
+        var master = MasterPart.start(
+                surroundings,
+                new UpFiles(flags.data()).masterData(),
+                flags.master(),
+                true,
+                AgentTimes.limits(flags.master()),
+                log);
+        var address = new MasterAddress(
+                flags.master().http().host(),
+                master.port(),
+                flags.master().identity().secret().isPresent());
+        return new UpMasters(List.of(address), master.ready(), master.ended(), master);
+    }
+}

@@ -1,0 +1,106 @@
+package io.moorage.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs small templates, and with them the supervisor script, on a real master and agent. */
+class EnginesEndToEndTest {
+    private static RealUp up;
+
+    @BeforeAll
+    static void start() throws IOException {
+        up = new RealUp("engines");
+        up.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        up.close();
+    }
+
+    @Test
+    void shouldInstallOnceAndRunTheStopHookWhileTheEngineLives() throws IOException {
+        // given
+        var started = run("toy", """
+                version: "1"
+                env: {ENGINE_CACHE: %s}
+                install: echo installed >>$ENGINE_CACHE/journal
+                command: echo $$ >pid; exec sleep 600
+                ready: test -s pid
+                components:
+                  head: {ports: {rpc: 1}, volume: 1}
+                  worker:
+                    scalable: true
+                    uses: [head]
+                    files: {conf/name: "it's $0 of {{CLUSTER_ID}}"}
+                    stop: grep -q sleeping /proc/$(cat pid)/status && cat conf/name >>$ENGINE_CACHE/journal
+                endpoints: {rpc: "toy://{{HEAD_IP}}:{{HEAD_PORT_RPC}}"}
+                """.formatted(up.home()));
+        assertThat(started.output()).as(started.errors()).contains("toy://127.0.0.1:");
+
+        // when
+        assertThat(up.terminal().run("scale", "toy", "0").errors()).isEmpty();
+
+        // then
+        assertThat(up.home().resolve("journal")).hasContent("installed\nit's $0 of toy");
+        assertThat(up.terminal().run("rm", "toy").output()).contains("--purge");
+    }
+
+    @Test
+    void shouldNameAWrongJavaVersion() throws IOException {
+        var failed = run("old", "java: [7]\ncomponents: {head: {command: java}}");
+
+        assertThat(failed.exitCode()).isEqualTo(1);
+        assertThat(failed.errors()).contains("needs Java 7");
+    }
+
+    @Test
+    @Tag("docker")
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldRunAFetchedEngineInAnImage() throws Exception {
+        var image = "moorage-test/engine:" + up.home().getFileName();
+        shell("mkdir bin; cp /bin/busybox bin; bin/busybox --install bin; tar c bin | docker import - " + image);
+        try {
+            shell("mkdir toy-1; echo 'touch data/up; exec sleep 600' >toy-1/serve; tar czf toy.tgz toy-1");
+
+            var started = run("boxed", """
+                    container: {docker: {image: "%s"}, volumes: [{hostPath: %2$s, containerPath: /out}]}
+                    uris: [%2$s/toy.tgz]
+                    home: toy-1
+                    components:
+                      head: {volume: 1, command: exec sh $ENGINE_HOME/serve, ready: test -e data/up, stop: ls data >/out/stopped}
+                    """.formatted(image, up.home()));
+
+            assertThat(started.errors()).isEmpty();
+            assertThat(up.terminal().run("rm", "boxed", "--purge").errors()).isEmpty();
+            assertThat(up.home().resolve("stopped")).hasContent("up");
+        } finally {
+            shell("docker rmi -f " + image);
+        }
+    }
+
+    private static void shell(String command) throws Exception {
+        var process = new ProcessBuilder("sh", "-ec", command)
+                .directory(up.home().toFile())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private static Terminal.Result run(String id, String template) throws IOException {
+        var file = Files.writeString(
+                up.home().resolve(id + ".yaml"),
+                "kind: engine\nid: %s\ncpus: 0.1\ntemplate:\n%s".formatted(id, template.indent(2)));
+        return up.terminal().run("run", file.toString());
+    }
+}

@@ -1,0 +1,54 @@
+package io.moorage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Moor;
+import io.moorage.cli.Terminal;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.help.CommandOverview;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HelpTest {
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldListEachCommandOfTheCliAndTheLauncherInOneGroup() throws IOException {
+        // given
+        var commands = new HashSet<>(Moor.commands(Surroundings.ofThisProcess()).keySet());
+        commands.add("bench"); // The benchmarks module adds it.
+        String launcher = Files.readString(Path.of("../../moor"));
+        Pattern.compile("(?m)^    ([a-z][a-z-]*)[ )]")
+                .matcher(launcher.substring(launcher.indexOf("\nmain() {")))
+                .results()
+                .forEach(label -> commands.add(label.group(1)));
+
+        // then
+        assertThat(CommandOverview.commands(true)).containsExactlyInAnyOrderElementsOf(commands);
+    }
+
+    @Test
+    void shouldPrintOneGroupedTextWithoutTheCheckoutCommands() {
+        // when
+        var terminal = new Terminal(home, Map.of());
+        String help = terminal.run("help").output();
+
+        // then
+        assertThat(help)
+                .containsOnlyOnce("Usage:")
+                .containsSubsequence("\nWorkloads:\n", "  run ", "\nAgents:\n", "  drain ", "\n\nRun 'moor help")
+                .doesNotContain("checkout", "  format ");
+        assertThat(help.lines()).allMatch(line -> line.length() <= 100);
+        assertThat(terminal.run("--help").output()).isEqualTo(help);
+        assertThat(terminal.run("help", "drain").output())
+                .contains("--deadline")
+                .doesNotContain("Workloads:");
+    }
+}

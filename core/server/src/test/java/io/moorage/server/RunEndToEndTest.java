@@ -1,0 +1,250 @@
+package io.moorage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Terminal;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs definition files against a real master with all three frameworks. */
+@EnabledOnOs(OS.LINUX)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RunEndToEndTest {
+    private final RealUp up;
+
+    RunEndToEndTest() throws IOException {
+        up = new RealUp("marathon-like", "chronos-like", "batch");
+    }
+
+    @BeforeAll
+    void start() {
+        up.start();
+    }
+
+    @AfterAll
+    void stop() {
+        up.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{id: bad, cmd: x, mem: 512M}|is a number of megabytes: write 512",
+                "{id: bad, comand: x}|Did you mean 'cmd'?",
+                "{id: g, apps: [{id: /bad, cmd: x}, {id: b}]}|'cmd' or 'args'",
+                "{name: bad, command: x, schedule: 61 * * * *}|not a valid minute",
+                "{name: bad, command: x, parents: [absent]}|does not exist",
+                "{id: bad, tasks: [x], after: [absent]}|does not exist"
+            })
+    void shouldRejectInADryRunWhatTheRealRunRejects(String text, String cause) throws IOException {
+        var dry = run(text, "--dry-run");
+        var real = run(text);
+
+        assertThat(dry.exitCode()).isEqualTo(real.exitCode()).isEqualTo(1);
+        assertThat(dry.errors()).isEqualTo(real.errors()).contains(cause, "line 1");
+        assertThat(get("/v2/apps/bad").notFound()).isTrue();
+    }
+
+    @Test
+    void shouldPreviewRunAndReimportEveryKind() throws IOException {
+        var text = String.join(
+                "\n---\n",
+                "{name: child, command: x, parents: [top]}",
+                "{name: top, command: x, schedule: R/2999-01-01/P1D, container: {image: i}, uris: [/u]}",
+                "{id: second, tasks: [true], cpus: 0.1, after: [first]}",
+                "{id: first, command: true, array: 1, cpus: 0.1}",
+                "{id: all/a, instances: 0, healthChecks: [{}], container: {docker: {image: i, network: BRIDGE}}}");
+        var paths = List.of("/v2/apps/all/a", "/v2/groups/all", "/v1/scheduler/job/top", "/v1/scheduler/job/child");
+
+        var dry = run(text, "--dry-run");
+        assertThat(dry.errors()).isEmpty();
+        assertThat(dry.output()).contains("Next: 2999-01-01", "+ child", "+ second", "+ /all/a");
+        assertThat(paths).noneMatch(path -> get(path).ok());
+
+        assertThat(run(text, "--detach", "-o", "json").json()).hasSize(5);
+        for (var path : paths) {
+            var again = run(get(path).text(), "--dry-run");
+            assertThat(again.errors()).as(path).isEmpty();
+            assertThat(again.output()).as(path).contains("No changes.");
+        }
+        assertThat(run(get("/moorage/v1/batch/first").text().replace("\"first\"", "\"copy\""), "--dry-run")
+                        .errors())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldFailForACrashAfterStartingAndRollBack() throws IOException {
+        var app = "{id: crash, cmd: '%s', cpus: 0.01, mem: 16, backoffSeconds: 0}";
+        assertThat(run(app.formatted("sleep 600")).errors()).isEmpty();
+
+        var crash = run(app.formatted("sleep 0.2; exit 3"), "--watch", "30s");
+
+        assertThat(crash.exitCode()).isEqualTo(1);
+        assertThat(crash.errors()).contains("exit code 3", "moor rollback /crash");
+        assertThat(up.terminal().run("history", "crash").output()).contains("healthy", "cmd");
+        assertThat(up.terminal().run("diff", "crash").output()).contains("~ cmd: \"sleep 600\" -> ");
+        assertThat(up.terminal().run("rollback", "crash").output()).contains("/crash is running: 1 of 1");
+        assertThat(get("/v2/apps/crash").json().at("/app/cmd").asText()).isEqualTo("sleep 600");
+    }
+
+    @Test
+    void shouldNameTheAppThatStallsAnOrderedDeployment() throws IOException {
+        var result = run("[{id: base, cmd: x, instances: 0}, {id: huge, cmd: x, cpus: 9999, dependencies: [base]}]");
+
+        assertThat(result.errors()).contains("'/huge' cannot be placed");
+        assertThat(up.terminal().run("rm", "huge").errors()).isEmpty();
+    }
+
+    @Test
+    void shouldDeployAGroupInOrderAndWaitForPromotion() throws IOException {
+        var group =
+                "{id: shop, groups: [{id: front, dependencies: [../db], apps: [{id: web, %1$s}]}], apps: [{id: db, %1$s, upgradeStrategy: {canaries: 1, minHealthySeconds: 0}}]}";
+        assertThat(run(group.formatted("cmd: sleep 600, cpus: 0.01, mem: 16")).errors())
+                .isEmpty();
+
+        assertThat(run(group.formatted("cmd: sleep 601")).output()).contains("moor promote /shop/db");
+
+        assertThat(up.terminal().run("deployments").output()).contains("1 of 1 canaries", "waiting for earlier steps");
+        assertThat(up.terminal().run("describe", "db").output()).contains("awaiting promotion", "(old)");
+        assertThat(up.terminal().run("pause", "db").output()).contains("moor resume /shop/db");
+        assertThat(up.terminal().run("resume", "db").output()).contains("moor promote /shop/db");
+        assertThat(up.terminal().run("promote", "db").output()).contains("/shop/db is running");
+        assertThat(get("/v2/apps/shop/front/web").json().at("/app/deployments")).isEmpty();
+    }
+
+    @Test
+    void shouldNameRetainedFieldsAndResetThemOnRequest() throws IOException {
+        run("{id: kept, cmd: x, instances: 0, env: {A: b}}");
+        var shorter = "{id: kept, cmd: x, instances: 0}";
+
+        assertThat(run(shorter).output()).contains("No changes to /kept.", "left unchanged: env. Use --replace");
+        assertThat(run(shorter, "--replace", "--dry-run").output()).contains("- env.A");
+        assertThat(run(shorter, "--replace").output()).contains("Changed /kept.");
+        assertThat(get("/v2/apps/kept").json().at("/app/env")).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfAJobThatRunsOnlyManually() throws IOException {
+        assertThat(run("{name: manual, command: true, schedule: R0//PT1H}").errors())
+                .contains("no future run");
+        assertThat(up.terminal()
+                        .master()
+                        .put("/v1/scheduler/job/manual", Json.object())
+                        .ok())
+                .isTrue();
+    }
+
+    @Test
+    void shouldEscapeControlCharacters() throws IOException {
+        run("{id: escape, instances: 0, cmd: \"a\\e[31m\\x9b\"}");
+
+        assertThat(up.terminal().run("describe", "/escape").output())
+                .contains("a\\u001B[31m\\u009B")
+                .doesNotContain("\033");
+    }
+
+    @Test
+    void shouldExplainThatTheOldInstanceHoldsThePort() throws Exception {
+        run("{id: fixed, cmd: exec sleep 600, cpus: 0.1, requirePorts: true, ports: [31555]}");
+
+        up.terminal().run("restart", "/fixed", "--detach");
+        up.await(
+                "the explanation",
+                () -> up.terminal().run("describe", "/fixed").output().contains("old instance holds port 31555"));
+
+        assertThat(run("{id: fixed, mem: 64}", "--dry-run").errors()).contains("locked");
+        assertThat(run("{id: fixed, upgradeStrategy: {minimumHealthCapacity: 0}}", "--force")
+                        .output())
+                .contains("is running: 1 of 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "id: needs-a, cmd: x|needs-a",
+                "name: needs-b, command: x, schedule: R1//PT1H|needs-b",
+                "id: needs-c, tasks: [x]|needs-c"
+            })
+    void shouldNameAResourceThatNoAgentHas(String fields, String id) throws Exception {
+        run("{%s, cpus: 0.1, gpus: 1, resources: {fpga: 2}}".formatted(fields), "--detach");
+
+        up.await(
+                "the explanation",
+                () -> up.terminal().run("explain", id).output().contains("offers 0 fpga, but the task needs 2"));
+        assertThat(up.terminal().run("describe", id).output()).contains("1 gpus, 2 fpga");
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @Tag("scenarios")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "service|id: executor-a, backoffSeconds: 300, executor: ./run-once-executor.py, cmd",
+                "cron|name: executor-b, schedule: R1//PT1H, executor: python3 run-once-executor.py, command",
+                "batch|id: executor-c, array: 1, executor: ./run-once-executor.py, command"
+            })
+    void shouldFetchRunAndShutDownACustomExecutor(String kind, String fields) throws Exception {
+        var executor = Path.of("src/test/resources/run-once-executor.py").toAbsolutePath();
+        var result = up.home().resolve(kind);
+
+        run("{%s: touch %s, cpus: 0.1, uris: [%s]}".formatted(fields, result, executor), "--detach");
+
+        up.await("the shutdown", () -> Files.exists(up.home().resolve(kind + ".shutdown")));
+        assertThat(result).exists();
+    }
+
+    @ParameterizedTest
+    @Tag("root")
+    @Tag("full")
+    @Tag("scenarios")
+    @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "switching users needs root")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "service|id: user-a, backoffSeconds: 300, user: nobody, cmd",
+                "cron|name: user-b, schedule: R1//PT1H, runAsUser: nobody, command",
+                "batch|id: user-c, array: 1, user: nobody, command"
+            })
+    void shouldWriteToAHostVolumeAsTheUser(String kind, String fields) throws Exception {
+        var volume = Files.createDirectory(up.home().resolve(kind + "-volume"));
+        Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwx--x--x"));
+        Files.setPosixFilePermissions(volume, PosixFilePermissions.fromString("rwxrwxrwx"));
+        var container = "{type: MESOS, volumes: [{hostPath: %s, containerPath: data}]}".formatted(volume);
+
+        run("{%s: touch data/file, cpus: 0.1, container: %s}".formatted(fields, container), "--detach");
+
+        up.await("the file", () -> Files.exists(volume.resolve("file")));
+        assertThat(Files.getOwner(volume.resolve("file")).getName()).isEqualTo("nobody");
+    }
+
+    private Answer get(String path) {
+        return up.terminal().master().get(path);
+    }
+
+    private Terminal.Result run(String text, String... flags) throws IOException {
+        var file = Files.writeString(up.home().resolve("run.yaml"), text, StandardCharsets.UTF_16);
+        return up.terminal()
+                .run(Stream.concat(Stream.of("run", file.toString()), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+}

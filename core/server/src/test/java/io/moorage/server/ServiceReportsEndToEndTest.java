@@ -1,0 +1,88 @@
+package io.moorage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** What {@code moor run} and {@code moor describe} report about services on a real cluster. */
+@Tag("full")
+@Tag("scenarios")
+@EnabledOnOs(OS.LINUX)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ServiceReportsEndToEndTest {
+    private final RealUp up;
+
+    ServiceReportsEndToEndTest() throws IOException {
+        up = new RealUp("marathon-like");
+    }
+
+    @BeforeAll
+    void start() {
+        up.start("--domain", "eu/eu-a");
+    }
+
+    @AfterAll
+    void stop() {
+        up.close();
+    }
+
+    @Test
+    void shouldDescribeAddresses() throws IOException {
+        run("id: shop/web, instances: 0, ports: [10080], labels: {HAPROXY_0_VHOST: shop.test}");
+
+        assertThat(describe("shop/web")).contains("web-shop.marathon.mesos", "service port 10080, host shop.test");
+    }
+
+    @Test
+    void shouldDescribeAutoscalingDecisions() throws Exception {
+        run("id: idle, instances: 2, autoscale: {maxInstances: 3, cpuPercent: 90, stabilizationSeconds: 0}");
+
+        up.await("a decision", () -> describe("idle").contains("from 2 to 1"));
+
+        assertThat(describe("idle")).contains("1 to 3 instances").containsPattern("scaled +from 2 to 1, .*CPU use is");
+    }
+
+    @Test
+    void shouldNameTheFailingHealthCheck() throws IOException {
+        var check =
+                "{protocol: COMMAND, command: {value: %s}, delaySeconds: 0, intervalSeconds: 1, gracePeriodSeconds: 0, maxConsecutiveFailures: 2}";
+
+        var result = run("id: sick, backoffSeconds: 0, healthChecks: [%s, %s]"
+                .formatted(check.formatted("test -d /"), check.formatted("test -e absent")));
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.errors())
+                .contains("not passing the health check (COMMAND test -e absent)")
+                .doesNotContain("test -d");
+        assertThat(up.terminal().run("rm", "sick").errors()).isEmpty();
+    }
+
+    @Test
+    void shouldTreatTheRegionOfTheMasterAsLocal() throws IOException {
+        assertThat(run("id: near").errors()).isEmpty();
+
+        var task = up.terminal().master().get("/v2/apps/near/tasks").json().at("/tasks/0");
+        assertThat(task.path("zone").asText()).isEqualTo("eu-a");
+    }
+
+    private String describe(String id) {
+        return up.terminal().run("describe", id).output();
+    }
+
+    private Terminal.Result run(String fields) throws IOException {
+        var text = "{cmd: exec sleep 600, cpus: 0.05, mem: 16, %s}".formatted(fields);
+        return up.terminal()
+                .run(
+                        "run",
+                        Files.writeString(up.home().resolve("app.yaml"), text).toString());
+    }
+}

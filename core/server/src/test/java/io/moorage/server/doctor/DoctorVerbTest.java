@@ -1,0 +1,101 @@
+package io.moorage.server.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.FakeMaster;
+import io.moorage.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DoctorVerbTest {
+    @TempDir
+    private Path home;
+
+    private FakeMaster master;
+    private Terminal terminal;
+
+    @BeforeEach
+    void start() throws IOException {
+        master = new FakeMaster();
+        terminal = Terminal.at(master, home);
+    }
+
+    @AfterEach
+    void stop() {
+        master.close();
+    }
+
+    @Test
+    void shouldListPluginsAndFindNothingWrong() throws IOException {
+        // when
+        var plugins = terminal.run("plugin", "list");
+        var doctor = terminal.run("doctor");
+
+        // then
+        assertThat(plugins.output()).containsPattern("service +0.1.0 +running +master");
+        assertThat(doctor.exitCode()).isZero();
+        assertThat(doctor.output())
+                .contains("2 agents connected", "'service' is running")
+                .contains("42 entries of 0.03 MB, 0 turns behind (0 ms), 0 followers")
+                .doesNotContain("BAD");
+    }
+
+    @Test
+    void shouldSayWhichMastersDoNotAnswer() throws IOException {
+        // given
+        master.answerNow(
+                "GET /moorage/v1/masters",
+                200,
+                "{\"masters\":[{\"address\":\"m1:5050\",\"state\":\"LEADS\"},{\"address\":\"m2:5050\",\"state\":\"STANDS_BY\"},"
+                        + "{\"address\":\"m3:5050\",\"state\":\"SILENT\",\"silentMillis\":12000}]}");
+
+        // when
+        var masters = terminal.run("masters");
+        var doctor = terminal.run("doctor");
+
+        // then
+        assertThat(masters.output())
+                .containsPattern("m1:5050 +leader")
+                .containsPattern("m2:5050 +standby")
+                .containsPattern("m3:5050 +no response for 12 s");
+        assertThat(doctor.exitCode()).isEqualTo(1);
+        assertThat(doctor.output()).contains("1 of 3 not responding to the leader: m3:5050.");
+    }
+
+    @Test
+    void shouldSayWhatTheMasterIsStillMissing() throws IOException {
+        // given
+        master.answerNow("GET /moorage/v1/ready", 503, "{\"missing\":[\"no agent is registered\"]}");
+        master.answerNow("GET /moorage/v1/state", 200, "{\"agents\":[]}");
+
+        // when
+        var doctor = terminal.run("doctor", "-o", "json");
+
+        // then
+        assertThat(doctor.exitCode()).isEqualTo(1);
+        assertThat(doctor.json().path("ok").asBoolean()).isFalse();
+        assertThat(doctor.output()).contains("not yet: no agent is registered.");
+    }
+
+    @Test
+    void shouldSayThatTheGridFailed() {
+        // given
+        master.answerNow(
+                "GET /moorage/v1/grid",
+                200,
+                "{\"phase\":\"FAILED\",\"reason\":\"No port from 5701 on is free for the grid.\"}");
+
+        // when
+        var doctor = terminal.run("doctor");
+
+        // then
+        assertThat(doctor.exitCode()).isEqualTo(1);
+        assertThat(doctor.output())
+                .contains(
+                        "BAD  grid     No port from 5701 on is free for the grid. The master continues without the grid");
+    }
+}

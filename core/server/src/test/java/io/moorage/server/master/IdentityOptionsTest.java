@@ -1,0 +1,82 @@
+package io.moorage.server.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Role;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.server.options.ConfigFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Flags and lines of a config file say the same. */
+class IdentityOptionsTest {
+    @TempDir
+    private Path dir;
+
+    @Command(name = "host")
+    private static final class Host {
+        @Mixin
+        private IdentityOptions identity = new IdentityOptions();
+
+        @Option(names = "--config")
+        private Optional<Path> config = Optional.empty();
+    }
+
+    private static IdentityConfig parsed(String... args) {
+        var host = new Host();
+        var line = new CommandLine(host);
+        ConfigFile.apply(line, warning -> {}, args);
+        line.parseArgs(args);
+        return host.identity.config();
+    }
+
+    private static String asked(IdentityConfig config) {
+        return "%b %b %b".formatted(config.readonly(), config.readwrite(), config.frameworks());
+    }
+
+    @Test
+    void shouldAskWhomFlagsOrAFileSay() throws IOException {
+        assertThat(asked(parsed())).isEqualTo("false false false");
+        assertThat(asked(parsed("--authenticate"))).isEqualTo("true true true");
+        assertThat(asked(parsed("--authenticate-http-readonly", "--authenticate-http-readwrite=true")))
+                .isEqualTo("true true false");
+        assertThat(asked(parsed("--authenticate-http-frameworks", "--no-authenticate-http-readonly")))
+                .isEqualTo("false false true");
+        assertThat(asked(parsed("--authenticate-http-frameworks=false"))).isEqualTo("false false false");
+        assertThat(parsed("--acls={\"permissive\":false}").acls().permissive()).isFalse();
+        assertThat(Stream.of(
+                                "--authenticate",
+                                "--root-submissions=true",
+                                "--no-root-submissions",
+                                "--root-submissions=false")
+                        .map(flag -> parsed(flag).acls().root()))
+                .containsExactly(true, true, false, false);
+        assertThat(parsed("--roles=web,batch").acls().roles())
+                .containsExactlyInAnyOrder(new Role("web"), new Role("batch"));
+
+        // given
+        var credentials = Files.writeString(dir.resolve("credentials"), "ann secret");
+        var config = dir.resolve("config");
+        Files.writeString(config, """
+                authenticate-http-readonly=true
+                authenticate-http-frameworks=true
+                credentials=file://%s
+                """.formatted(credentials));
+
+        // when
+        var said = parsed("--config", config.toString());
+
+        // then
+        assertThat(asked(said)).isEqualTo("true false true");
+        assertThat(said.credentials()).hasToString("Credentials of 1 principals");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.moorage.server;
+
+import org.jspecify.annotations.NullMarked;
