@@ -203,7 +203,7 @@ public class WorkloadReport implements Workload {
 
     private String counts() {
         return list("components").stream()
-                .map(part -> "%s %s/%s".formatted(part.path("name").asText(), part.path("ready"), part.path("desired")))
+                .map(part -> "%s %d/%d".formatted(part.path("name").asText(), part.path("ready").asInt(), part.path("desired").asInt()))
                 .collect(Collectors.joining(", "));
     }
 
