@@ -203,7 +203,11 @@ public class WorkloadReport implements Workload {
 
     private String counts() {
         return list("components").stream()
-                .map(part -> "%s %d/%d".formatted(part.path("name").asText(), part.path("ready").asInt(), part.path("desired").asInt()))
+                .map(part -> "%s %d/%d"
+                        .formatted(
+                                part.path("name").asText(),
+                                part.path("ready").asInt(),
+                                part.path("desired").asInt()))
                 .collect(Collectors.joining(", "));
     }
 
