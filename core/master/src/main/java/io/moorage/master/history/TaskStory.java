@@ -70,6 +70,7 @@ public record TaskStory(
                 .executor(info.executor()
                         .map(executor -> ExecutorInfo.process(executor.executorId(), executor.resources(), FORGOTTEN)))
                 .data(Blob.EMPTY)
+                .files(Optional.empty())
                 .build();
         return new TaskStory(
                 key,
