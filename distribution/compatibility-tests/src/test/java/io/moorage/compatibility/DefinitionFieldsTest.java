@@ -1,7 +1,5 @@
 package io.moorage.compatibility;
 
-import io.moorage.cron.model.JobReader;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.WorkflowReader;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cron.model.JobReader;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.PodReader;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 /** Compares the CLI's {@code fields.json} with the fields that the frameworks' definition readers look up. */
 class DefinitionFieldsTest {
@@ -29,8 +29,20 @@ class DefinitionFieldsTest {
         var fields = compare("service", json -> AppReader.read(json, Optional.empty()));
 
         // These ports are read as port mappings, which have further fields.
-        fields.assertUnlisted(Stream.of("containerPort", "hostPort", "networkNames", "servicePort").map("/ipAddress/discovery/ports/"::concat).toArray(String[]::new));
-        fields.assertUnread("/storeUrls", "/version", "/ports", "/executorResources", "/residency", "/ipAddress/groups", "/networks/labels", "/container/docker/network", "/container/docker/portMappings", "/container/volumes/external/options");
+        fields.assertUnlisted(Stream.of("containerPort", "hostPort", "networkNames", "servicePort")
+                .map("/ipAddress/discovery/ports/"::concat)
+                .toArray(String[]::new));
+        fields.assertUnread(
+                "/storeUrls",
+                "/version",
+                "/ports",
+                "/executorResources",
+                "/residency",
+                "/ipAddress/groups",
+                "/networks/labels",
+                "/container/docker/network",
+                "/container/docker/portMappings",
+                "/container/volumes/external/options");
     }
 
     @Test
@@ -47,18 +59,36 @@ class DefinitionFieldsTest {
 
         // The shared reader looks for Marathon's spellings too.
         fields.assertUnlisted("/env", "/networks");
-        fields.assertUnread("/executorFlags", "/taskInfoData", "/lastSuccess", "/lastError", "/successCount", "/errorCount", "/errorsSinceLastSuccess", "/container/portMappings", "/container/networkInfos/protocol", "/container/networkInfos/portMappings");
+        fields.assertUnread(
+                "/executorFlags",
+                "/taskInfoData",
+                "/lastSuccess",
+                "/lastError",
+                "/successCount",
+                "/errorCount",
+                "/errorsSinceLastSuccess",
+                "/container/portMappings",
+                "/container/networkInfos/protocol",
+                "/container/networkInfos/portMappings");
     }
 
     @Test
     void shouldListTheFieldsOfBatchJobs() throws IOException {
         var fields = compare("batch", json -> {
-io.moorage.batch.model.JobReader.read(json);
-WorkflowReader.read(json);
-});
+            io.moorage.batch.model.JobReader.read(json);
+            WorkflowReader.read(json);
+        });
 
         // All are looked up to be rejected, except a step's "after", which the CLI copies from the job's fields.
-        fields.assertUnlisted("/name", "/inputs", "/outputs", "/afterAlways", "/afterFailure", "/container/volumes/external", "/container/volumes/persistent", "/steps/after");
+        fields.assertUnlisted(
+                "/name",
+                "/inputs",
+                "/outputs",
+                "/afterAlways",
+                "/afterFailure",
+                "/container/volumes/external",
+                "/container/volumes/persistent",
+                "/steps/after");
         fields.assertUnread("/networks/labels");
     }
 
@@ -71,20 +101,28 @@ WorkflowReader.read(json);
 
         /** Allows fields that the reader ignores, or reads only in a combination that the samples lack. */
         void assertUnread(String... allowed) {
-            assertThat(paths(catalog, "").filter(path -> !read.contains(path) && !path.equals("/kind") && !catalog.at(path).asText().equals("output")))
+            assertThat(paths(catalog, "")
+                            .filter(path -> !read.contains(path)
+                                    && !path.equals("/kind")
+                                    && !catalog.at(path).asText().equals("output")))
                     .as("Fields in fields.json that the reader does not look up")
                     .isSubsetOf(allowed);
         }
     }
 
     private static Comparison compare(String kind, Consumer<ObjectNode> reader) throws IOException {
-        var catalog = Trees.JSON.readTree(Definition.class.getResourceAsStream("fields.json")).required(kind);
+        var catalog = Trees.JSON
+                .readTree(Definition.class.getResourceAsStream("fields.json"))
+                .required(kind);
         var read = new TreeSet<String>();
         for (int lists = 0; lists < 1 << DEPTH_MAX; lists++) {
             var whole = sample(catalog, "", lists, read);
             // Some fields are ignored beside others, so each is also read alone.
             var samples = Stream.concat(
-                    whole.propertyStream().map(field -> new RecordingNode("", read).<ObjectNode>set(field.getKey(), field.getValue().deepCopy())),
+                    whole.propertyStream()
+                            .map(field -> new RecordingNode("", read)
+                                    .<ObjectNode>set(
+                                            field.getKey(), field.getValue().deepCopy())),
                     Stream.of(whole));
             samples.forEach(reader);
         }

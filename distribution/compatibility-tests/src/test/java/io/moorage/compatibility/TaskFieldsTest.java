@@ -1,18 +1,18 @@
 package io.moorage.compatibility;
 
-import io.moorage.codec.CodecException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.TaskDescription;
-import io.moorage.wire.ResourceMessages;
-import io.moorage.wire.WireException;
 import io.moorage.engine.command.scheduler.SharedTaskParts;
 import io.moorage.master.history.CompletedTasks;
+import io.moorage.wire.ResourceMessages;
+import io.moorage.wire.WireException;
 import io.moorage.wire.scheduler.MesosTasks;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 class TaskFieldsTest {
     private static final List<RecordComponent> FIELDS = List.of(TaskInfo.class.getRecordComponents());
     private static final RecordCodec<TaskInfo> CODEC = RecordCodec.cbor(TaskInfo.class);
-    private static final TaskInfo EMPTY = TaskInfo.builder(new TaskId("none"), new AgentId("none")).build();
+    private static final TaskInfo EMPTY =
+            TaskInfo.builder(new TaskId("none"), new AgentId("none")).build();
 
     private final RandomValues random = new RandomValues();
 
@@ -42,12 +43,16 @@ class TaskFieldsTest {
 
     @Test
     void shouldCopyEveryField() {
-        assertThat(differences(full, full.toBuilder().build())).as("Fields that TaskInfoBuilder loses").isEmpty();
+        assertThat(differences(full, full.toBuilder().build()))
+                .as("Fields that TaskInfoBuilder loses")
+                .isEmpty();
     }
 
     @Test
     void shouldStoreAndSendEveryField() throws CodecException {
-        assertThat(differences(full, copy(full))).as("Fields that the codec loses").isEmpty();
+        assertThat(differences(full, copy(full)))
+                .as("Fields that the codec loses")
+                .isEmpty();
     }
 
     @Test
@@ -56,7 +61,9 @@ class TaskFieldsTest {
 
         var decoded = task(field -> original.contains(field) ? value(EMPTY, field) : null);
 
-        assertThat(differences(EMPTY, decoded)).as("Fields that TaskInfo's constructor leaves null").isEmpty();
+        assertThat(differences(EMPTY, decoded))
+                .as("Fields that TaskInfo's constructor leaves null")
+                .isEmpty();
     }
 
     @Test
@@ -66,7 +73,16 @@ class TaskFieldsTest {
         assertThat(kept).isEqualTo(full);
         assertThat(names(field -> content(kept, field) != content(full, field)))
                 .as("Fields that AlikeTasks does not share. Share a field that can be large and equal in many tasks.")
-                .containsExactlyInAnyOrder("taskId", "agentId", "data", "secrets", "group", "sharedDirectories", "terminal", "secretFiles", "pullSecret");
+                .containsExactlyInAnyOrder(
+                        "taskId",
+                        "agentId",
+                        "data",
+                        "secrets",
+                        "group",
+                        "sharedDirectories",
+                        "terminal",
+                        "secretFiles",
+                        "pullSecret");
     }
 
     @Test
@@ -75,7 +91,25 @@ class TaskFieldsTest {
 
         assertThat(names(field -> !value(kept, field).equals(value(EMPTY, field))))
                 .as("Fields that TaskStory keeps. Drop or shorten a field that can be large.")
-                .containsExactlyInAnyOrder("taskId", "name", "agentId", "resources", "container", "healthCheck", "killGracePeriod", "labels", "discovery", "maxCompletionTime", "limits", "executor", "secrets", "group", "sharedDirectories", "terminal", "secretFiles", "pullSecret");
+                .containsExactlyInAnyOrder(
+                        "taskId",
+                        "name",
+                        "agentId",
+                        "resources",
+                        "container",
+                        "healthCheck",
+                        "killGracePeriod",
+                        "labels",
+                        "discovery",
+                        "maxCompletionTime",
+                        "limits",
+                        "executor",
+                        "secrets",
+                        "group",
+                        "sharedDirectories",
+                        "terminal",
+                        "secretFiles",
+                        "pullSecret");
     }
 
     @Test
@@ -98,19 +132,31 @@ class TaskFieldsTest {
         var executor = MesosTasks.read(task.formatted("""
                 "executor": {"executor_id": {"value": "e"}, "command": {"value": "run"}}, "data": "eA==" """));
 
-        assertThat(names(field -> Stream.of(command, docker, executor).allMatch(read -> value(read, field).equals(value(EMPTY, field)))))
-                .as("Fields that TaskMessages does not read. If Mesos has the field, read it and add it to a sample here.")
+        assertThat(names(field -> Stream.of(command, docker, executor)
+                        .allMatch(read -> value(read, field).equals(value(EMPTY, field)))))
+                .as(
+                        "Fields that TaskMessages does not read. If Mesos has the field, read it and add it to a sample here.")
                 .containsExactlyInAnyOrder("additionalHealthChecks", "group", "files");
     }
 
     @Test
     void shouldSendACustomExecutorEveryFieldThatItActsOn() {
-        Function<TaskInfo, Object> describe = task -> TaskDescription.forExecutor(new FrameworkId("f"), task, new ResourceMessages.Form(Optional.empty(), true));
+        Function<TaskInfo, Object> describe = task -> TaskDescription.forExecutor(
+                new FrameworkId("f"), task, new ResourceMessages.Form(Optional.empty(), true));
         var whole = describe.apply(full);
 
-        assertThat(names(omitted -> whole.equals(describe.apply(task(field -> value(field.equals(omitted) ? EMPTY : full, field))))))
+        assertThat(names(omitted -> whole.equals(
+                        describe.apply(task(field -> value(field.equals(omitted) ? EMPTY : full, field))))))
                 .as("Fields that TaskDescription does not send to a custom executor")
-                .containsExactlyInAnyOrder("additionalHealthChecks", "secrets", "group", "sharedDirectories", "terminal", "secretFiles", "pullSecret", "files");
+                .containsExactlyInAnyOrder(
+                        "additionalHealthChecks",
+                        "secrets",
+                        "group",
+                        "sharedDirectories",
+                        "terminal",
+                        "secretFiles",
+                        "pullSecret",
+                        "files");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {
@@ -145,7 +191,8 @@ class TaskFieldsTest {
     private static TaskInfo task(Function<RecordComponent, @Nullable Object> values) {
         try {
             return TaskInfo.class
-                    .getConstructor(FIELDS.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .getConstructor(
+                            FIELDS.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
                     .newInstance(FIELDS.stream().map(values).toArray());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);

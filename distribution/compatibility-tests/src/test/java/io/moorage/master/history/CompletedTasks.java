@@ -3,8 +3,8 @@ package io.moorage.master.history;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.TaskState;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TaskState;
 
 /** Lets the compatibility tests see what the history keeps of a completed task. */
 public final class CompletedTasks {
@@ -12,6 +12,8 @@ public final class CompletedTasks {
 
     public static TaskInfo kept(TaskInfo task) {
         var key = new TaskKey(new FrameworkId("f"), task.taskId());
-        return TaskStory.of(key, task, Role.DEFAULT, task.agentId(), TaskState.TASK_FINISHED).over().info();
+        return TaskStory.of(key, task, Role.DEFAULT, task.agentId(), TaskState.TASK_FINISHED)
+                .over()
+                .info();
     }
 }
