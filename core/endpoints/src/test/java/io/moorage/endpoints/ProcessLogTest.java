@@ -3,6 +3,7 @@ package io.moorage.endpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.moorage.testing.Await;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.json.JsonObject;
@@ -107,11 +108,7 @@ class ProcessLogTest {
             log.setLevel(1, Duration.ZERO);
 
             // then
-            long until = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (log.level() != 0 && System.nanoTime() < until) {
-                Thread.onSpinWait();
-            }
-            assertThat(log.level()).isZero();
+            Await.until("the level is reset", log::level, level -> level == 0);
             assertThat(LOG.isTraceEnabled()).isEqualTo(before);
         }
     }

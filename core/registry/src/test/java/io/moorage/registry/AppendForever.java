@@ -3,6 +3,7 @@ package io.moorage.registry;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.RecordingImage;
 import io.moorage.engine.registry.RecordingListener;
+import io.moorage.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,7 @@ final class AppendForever {
         var registry = new RaftRegistry(
                 RegistryFolder.alone(Path.of(args[0])).snapshotAfter(Integer.parseInt(args[1]), Long.MAX_VALUE));
         registry.start(image, listener);
-        RegistryFolder.await(listener::leads);
+        Await.until("the member leads", listener::leads);
         for (int number = image.size(); ; number++) {
             var result = new CompletableFuture<AppendResult>();
             var command = Integer.toString(number).getBytes(StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import io.moorage.api.Epoch;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.RecordingImage;
 import io.moorage.engine.registry.RecordingListener;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,7 +33,7 @@ final class OneLife implements AutoCloseable {
 
     static OneLife leading(RegistryConfig config) throws IOException {
         var life = begin(config);
-        RegistryFolder.await(life.listener::leads);
+        Await.until("the member leads", life.listener::leads);
         return life;
     }
 

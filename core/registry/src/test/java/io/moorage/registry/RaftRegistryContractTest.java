@@ -2,6 +2,7 @@ package io.moorage.registry;
 
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.registry.RegistryContract;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -52,6 +53,6 @@ class RaftRegistryContractTest extends RegistryContract {
 
     @Override
     protected void await(BooleanSupplier condition) {
-        RegistryFolder.await(condition);
+        Await.until("the registry has responded", condition::getAsBoolean);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.engine.registry.AppendResult;
+import io.moorage.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +61,9 @@ class RaftRegistryFullDiskTest {
 
             // then
             assertThat(result).isInstanceOf(AppendResult.Unknown.class);
-            RegistryFolder.await(() -> life.listener.failure().isPresent());
+            Await.until(
+                    "the registry reports a failure",
+                    () -> life.listener.failure().isPresent());
             assertThat(life.listener.failure().orElseThrow())
                     .contains("Cannot write the registry")
                     .contains("Check disk space");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.registry.RegistryConfig.Member;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -51,7 +52,7 @@ class RaftRegistryGroupTest {
     }
 
     private OneLife leader(List<OneLife> group) {
-        RegistryFolder.await(() -> group.stream().anyMatch(life -> life.listener.leads()));
+        Await.until("a member leads", () -> group.stream().anyMatch(life -> life.listener.leads()));
         return group.stream().filter(life -> life.listener.leads()).findFirst().orElseThrow();
     }
 
@@ -82,7 +83,7 @@ class RaftRegistryGroupTest {
 
         // then
         for (var life : group) {
-            RegistryFolder.await(() -> life.image.size() == 10);
+            Await.until("ten commands are applied", () -> life.image.size() == 10);
             assertThat(life.image.history()).isEqualTo(leader.image.history());
             assertThat(life.registry.clusterId()).isEqualTo(clusterId);
             assertThat(life.registry.status().leads()).isEqualTo(life == leader);
@@ -131,13 +132,13 @@ class RaftRegistryGroupTest {
         // given
         var group = beginAll();
         var leader = leader(group);
-        RegistryFolder.await(leader.registry::holdsLease);
+        Await.until("the leader holds its lease", leader.registry::holdsLease);
 
         // when
         without(group, leader).forEach(OneLife::close);
 
         // then
-        RegistryFolder.await(() -> !leader.registry.holdsLease());
+        Await.until("the lease has expired", () -> !leader.registry.holdsLease());
         assertThat(group).filteredOn(life -> life.registry.holdsLease()).isEmpty();
     }
 
@@ -157,11 +158,11 @@ class RaftRegistryGroupTest {
         var back = begin(name);
 
         // then
-        RegistryFolder.await(() -> back.image.size() == next.image.size());
+        Await.until("the member has caught up", () -> back.image.size() == next.image.size());
         assertThat(back.image.restored()).isPositive();
         assertThat(back.image.history()).isEqualTo(next.image.history());
         next.append("after");
-        RegistryFolder.await(() -> back.texts().contains("after"));
+        Await.until("the last command is applied", () -> back.texts().contains("after"));
         assertThat(back.listener.failure()).isEmpty();
     }
 
@@ -178,13 +179,13 @@ class RaftRegistryGroupTest {
         }
         var follower = without(group, leader).getFirst();
         var name = members.get(group.indexOf(follower)).name();
-        RegistryFolder.await(() -> follower.image.size() == commands);
+        Await.until("all commands are applied", () -> follower.image.size() == commands);
         follower.close();
         erase(folder.resolve(name));
 
         // when
         var back = begin(name);
-        RegistryFolder.await(back.registry::caughtUp);
+        Await.until("the member has caught up", back.registry::caughtUp);
 
         // then: it has everything and can form a majority
         assertThat(back.image.size()).isEqualTo(commands);
@@ -203,7 +204,7 @@ class RaftRegistryGroupTest {
 
         old.registry.group().orElseThrow().handOver();
         var next = leader(without(group, old));
-        RegistryFolder.await(next.registry::holdsLease);
+        Await.until("the leader holds its lease", next.registry::holdsLease);
 
         assertThat(Duration.ofNanos(System.nanoTime() - start))
                 .isGreaterThan(Duration.ofMillis(RaftSettings.LEASE_MILLIS));
@@ -226,11 +227,11 @@ class RaftRegistryGroupTest {
             assertThatThrownBy(() -> first.registry.moveTo(new Member("m1", "127.0.0.1", taken.getLocalPort())))
                     .hasMessageContaining("already in use");
         }
-        RegistryFolder.await(first.registry::holdsLease);
+        Await.until("the leader holds its lease", first.registry::holdsLease);
 
         // when
         first.registry.moveTo(members.getFirst());
-        RegistryFolder.await(first.registry::holdsLease);
+        Await.until("the leader holds its lease", first.registry::holdsLease);
         for (int i = 1; i < 3; i++) {
             lives.add(OneLife.begin(
                     RegistryConfig.joining(folder.resolve(members.get(i).name()), members.get(i), Optional.of(id))));
@@ -242,7 +243,7 @@ class RaftRegistryGroupTest {
         lives.add(back);
 
         // then
-        RegistryFolder.await(() -> back.image.size() == 31);
+        Await.until("all commands are applied", () -> back.image.size() == 31);
         assertThat(back.registry.clusterId()).isEqualTo(id);
         assertThat(back.registry.group().orElseThrow().view().members()).hasSameElementsAs(members);
         assertThat(first.listener.failure()).isEmpty();

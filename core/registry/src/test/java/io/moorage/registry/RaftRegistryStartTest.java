@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ClusterId;
 import io.moorage.registry.RegistryConfig.Member;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -159,7 +160,9 @@ class RaftRegistryStartTest {
 
         // when
         try (var life = OneLife.begin(RegistryFolder.alone(dir()))) {
-            RegistryFolder.await(() -> life.listener.failure().isPresent());
+            Await.until(
+                    "the registry reports a failure",
+                    () -> life.listener.failure().isPresent());
 
             // then
             assertThat(life.listener.failure().orElseThrow())
@@ -216,7 +219,7 @@ class RaftRegistryStartTest {
             }
 
             // then
-            RegistryFolder.await(() -> snapshotsOrNone() > 0);
+            Await.until("a snapshot is written", () -> snapshotsOrNone() > 0);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterId;
 import io.moorage.registry.RegistryConfig.Member;
+import io.moorage.testing.Await;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.PeerRole;
@@ -49,7 +50,7 @@ class RaftRegistryTlsTest {
         var secret = ClusterSecret.create(folder.resolve("secret"));
         var own = List.of(begin("m1", secret), begin("m2", secret));
         var foreign = begin("foreign", ClusterSecret.create(folder.resolve("other-secret")));
-        RegistryFolder.await(() -> own.stream().anyMatch(life -> life.listener.leads()));
+        Await.until("a member leads", () -> own.stream().anyMatch(life -> life.listener.leads()));
         var leader =
                 own.stream().filter(life -> life.listener.leads()).findFirst().orElseThrow();
 
@@ -57,7 +58,7 @@ class RaftRegistryTlsTest {
         leader.appendNumbers(0, 10);
 
         // then
-        RegistryFolder.await(() -> own.stream().allMatch(life -> life.image.size() == 10));
+        Await.until("ten commands are applied", () -> own.stream().allMatch(life -> life.image.size() == 10));
         assertThat(foreign.image.size()).isZero();
         assertThat(foreign.listener.leads()).isFalse();
     }

@@ -6,16 +6,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
-/** What tests on real files need: free ports, deadlines, copies of a folder, and the segments in it. */
+/** What tests on real files need: free ports, copies of a folder, and the segments in it. */
 final class RegistryFolder {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-
     private RegistryFolder() {}
 
     static int freePort() {
@@ -28,17 +23,6 @@ final class RegistryFolder {
 
     static RegistryConfig alone(Path dir) {
         return RegistryConfig.alone(dir, "m1", "127.0.0.1", freePort());
-    }
-
-    /** Looks again every millisecond, until the deadline. */
-    static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + DEADLINE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("Did not happen within %s.".formatted(DEADLINE));
-            }
-            LockSupport.parkNanos(200_000);
-        }
     }
 
     static void copy(Path from, Path to) throws IOException {

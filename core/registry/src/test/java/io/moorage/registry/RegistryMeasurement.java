@@ -3,6 +3,7 @@ package io.moorage.registry;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.RecordingImage;
 import io.moorage.engine.registry.RecordingListener;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class RegistryMeasurement {
         var registry = new RaftRegistry(config);
         registry.start(new RecordingImage(), listener);
         long started = System.nanoTime();
-        RegistryFolder.await(listener::leads);
+        Await.until("the member leads", listener::leads);
         long leading = System.nanoTime();
         var nanos = new long[APPENDS];
         for (int i = 0; i < APPENDS; i++) {

@@ -100,7 +100,7 @@ public final class Poller {
 
     /** Throws a checked exception unchanged, so that callers need not declare it. */
     @SuppressWarnings("unchecked")
-    private static <E extends Throwable> E rethrow(Throwable failure) throws E {
+    private static <E extends Throwable> RuntimeException rethrow(Throwable failure) throws E {
         throw (E) failure;
     }
 }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.testing.Await;
+import io.moorage.testing.LocalCluster;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Poller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,28 +17,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** {@code moor up} in its own network and mount namespaces, so that nothing changes on the host. */
 final class PrivateCluster {
     static final String AGENT_IP = "192.0.2.1";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Path BUILD =
-            Path.of("../launcher/target").toAbsolutePath().normalize();
-    private static final String MASTER = "127.0.0.1:5050";
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    /** Waits for a state of another process. A command that fails counts as "not yet". */
+    static final Poller AWAIT = Await.atMost(Duration.ofMinutes(3)).retryingOn(AssertionError.class);
 
-    private final Path home;
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String MASTER = "127.0.0.1:5050";
+
+    private final LocalCluster cluster = new LocalCluster();
+    final Path home = cluster.home();
     private final Process namespaces;
     private final List<String> plugins = new ArrayList<>();
-    private Process server;
 
-    PrivateCluster(Path home) throws IOException {
-        this.home = home;
+    PrivateCluster() throws IOException {
         Files.setAttribute(home, "unix:mode", 0755);
         namespaces = new ProcessBuilder(
                         "unshare",
@@ -47,21 +47,13 @@ final class PrivateCluster {
                 .redirectErrorStream(true)
                 .start();
         assertThat(namespaces.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+        cluster.inside(nsenter()).start("--resources", "cpus:8;mem:4096;ports:[31000-31099]", "--ip", AGENT_IP);
     }
 
-    /** Starts the master and the agent, after killing them if they run. */
-    void restart() throws Exception {
-        if (server != null) {
-            server.destroyForcibly().waitFor();
-        }
-        server = inside(moor("up --resources cpus:8;mem:4096;ports:[31000-31099] --ip " + AGENT_IP))
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(home.resolve("up.log").toFile()))
-                .start();
-        await(
-                () -> get("/moorage/v1/state"),
-                state -> state.at("/agents/0/connected").asBoolean());
-        await(() -> get("/v2/apps"), apps -> apps.has("apps"));
+    /** Kills the master and the agent, and starts them again. */
+    void restart() throws IOException {
+        cluster.kill();
+        cluster.startAgain();
     }
 
     void install(String plugin, String... settings) throws Exception {
@@ -89,7 +81,8 @@ final class PrivateCluster {
     }
 
     List<String> report(String id) throws Exception {
-        var file = await(
+        var file = AWAIT.until(
+                "the report of " + id,
                 () -> {
                     var found = run(List.of("find", home.toString(), "-name", id + ".report"));
                     assertThat(found).as("The report of %s", get("/v2/apps")).isNotEmpty();
@@ -101,19 +94,27 @@ final class PrivateCluster {
 
     /** Runs a script in a service's task with {@code moor exec}. */
     List<String> exec(String id, String script) throws Exception {
-        await(() -> get("/v2/apps/" + id), app -> app.at("/app/tasksRunning").asInt() == 1);
+        AWAIT.until(
+                id + " runs",
+                () -> get("/v2/apps/" + id),
+                app -> app.at("/app/tasksRunning").asInt() == 1);
         var command = new ArrayList<>(moor("exec " + id + " -- sh -c"));
         command.add(script);
         return run(command).lines().toList();
     }
 
     JsonNode awaitHealthy(String id) throws Exception {
-        return await(
-                () -> get("/v2/apps/" + id), app -> app.at("/app/tasksHealthy").asInt() == 1);
+        return AWAIT.until(
+                id + " is healthy",
+                () -> get("/v2/apps/" + id),
+                app -> app.at("/app/tasksHealthy").asInt() == 1);
     }
 
     String failure(String id) throws Exception {
-        return await(() -> get("/v2/apps/" + id).at("/app/lastTaskFailure/message"), JsonNode::isTextual)
+        return AWAIT.until(
+                        id + " has failed",
+                        () -> get("/v2/apps/" + id).at("/app/lastTaskFailure/message"),
+                        JsonNode::isTextual)
                 .asText();
     }
 
@@ -146,7 +147,10 @@ final class PrivateCluster {
         for (var app : get("/v2/apps").path("apps")) {
             delete(app.path("id").asText().substring(1));
         }
-        await(() -> get("/state").findValues("tasks"), lists -> lists.stream().allMatch(JsonNode::isEmpty));
+        AWAIT.until(
+                "all tasks have stopped",
+                () -> get("/state").findValues("tasks"),
+                lists -> lists.stream().allMatch(JsonNode::isEmpty));
         while (!plugins.isEmpty()) {
             run(moor("plugin remove " + plugins.removeLast()));
         }
@@ -154,39 +158,22 @@ final class PrivateCluster {
 
     void stop() throws Exception {
         try {
-            run(moor("down"));
+            cluster.close();
         } finally {
-            server.destroyForcibly().waitFor();
             namespaces.destroy();
         }
     }
 
-    /** Polls a state of another process until it meets the condition. */
-    static <T> T await(Callable<T> state, Predicate<T> condition) throws Exception {
-        long start = System.nanoTime();
-        while (true) {
-            try {
-                var value = state.call();
-                assertThat(value).matches(condition);
-                return value;
-            } catch (AssertionError notYet) {
-                if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-                    throw notYet;
-                }
-            }
-            LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
-        }
+    private static List<String> moor(String arguments) {
+        return MoorProcess.command(List.of(), List.of(arguments.split(" ", -1)));
     }
 
-    private static List<String> moor(String arguments) {
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-XX:+UseSerialGC"));
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dmoorage.home=" + BUILD, "-jar", BUILD + "/moor.jar"));
-        command.addAll(List.of(arguments.split(" ", -1)));
-        return command;
+    private List<String> nsenter() {
+        return List.of("nsenter", "--net", "--mount", "--target=" + namespaces.pid(), "--");
     }
 
     private ProcessBuilder inside(List<String> command) {
-        var builder = new ProcessBuilder("nsenter", "--net", "--mount", "--target=" + namespaces.pid(), "--");
+        var builder = new ProcessBuilder(new ArrayList<>(nsenter()));
         builder.command().addAll(command);
         builder.environment().keySet().retainAll(Set.of("PATH", "DOCKER_HOST"));
         builder.environment().put("HOME", home.toString());

@@ -13,8 +13,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Installs each plugin by its ID and checks its effect from inside real tasks. */
 @Tag("full")
@@ -29,16 +27,14 @@ class ShippedPluginsTest {
     private static final String PRIVILEGES = "grep -E '^(CapPrm|NoNewPrivs)' /proc/self/status | cut -f2\n";
     private static final String NO_CAPABILITIES = "0000000000000000";
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    static Path home;
-
+    private static Path home;
     private static PrivateCluster cluster;
     private Path files;
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new PrivateCluster(home);
-        cluster.restart();
+        cluster = new PrivateCluster();
+        home = cluster.home;
     }
 
     @BeforeEach
@@ -289,6 +285,9 @@ class ShippedPluginsTest {
     private void awaitNoNetworkState() throws Exception {
         var list =
                 "ls /run/netns; ip -o link show type veth; iptables -t nat -S | grep 31007; iptables -S | grep moorage; find $0 -name '10.77.*'";
-        PrivateCluster.await(() -> cluster.run(List.of("sh", "-c", list, files.toString())), String::isEmpty);
+        PrivateCluster.AWAIT.until(
+                "no network state is left",
+                () -> cluster.run(List.of("sh", "-c", list, files.toString())),
+                String::isEmpty);
     }
 }

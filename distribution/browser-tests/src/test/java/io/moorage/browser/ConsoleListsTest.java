@@ -21,11 +21,11 @@ class ConsoleListsTest extends PageTest {
     static void startCluster() throws IOException {
         start(List.of());
         for (int i = 10; i < 40; i++) {
-            up.post("""
+            up.services().create("""
                     {"id": "/idle/s%d", "cmd": "true", "instances": 0, "mem": %d}""".formatted(i, i));
-            up.put("/moorage/v1/secrets/key" + i + "?role=red", "{\"value\": \"hunter2\"}");
+            up.api().put("/moorage/v1/secrets/key" + i + "?role=red", "{\"value\": \"hunter2\"}");
         }
-        up.post("""
+        up.services().create("""
                 {"id": "/huge", "cmd": "%s", "cpus": 9999, "mem": 8}""".formatted(MARKUP));
     }
 
@@ -90,9 +90,9 @@ class ConsoleListsTest extends PageTest {
 
     @Test
     void shouldShowMarkupInListsAsText() throws IOException {
-        up.post("/v1/scheduler/iso8601", """
+        up.api().post("/v1/scheduler/iso8601", """
                 {"name": "marked", "schedule": "0 0 1 1 *", "command": "%s"}""".formatted(MARKUP));
-        up.post("/moorage/v1/batch", """
+        up.api().post("/moorage/v1/batch", """
                 {"id": "marked", "array": 1, "cpus": 0.1, "mem": 16, "command": "true # %s"}""".formatted(MARKUP));
 
         for (var title : List.of("Services", "Deployments", "Jobs", "Batches", "Workloads")) {
@@ -169,7 +169,7 @@ class ConsoleListsTest extends PageTest {
         assertThat(row("CPUs")).isVisible();
 
         // when
-        up.killHard();
+        up.kill();
 
         // then
         assertThat(page.getByTestId("outage")).isVisible();

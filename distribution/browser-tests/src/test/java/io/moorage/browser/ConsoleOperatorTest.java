@@ -25,10 +25,10 @@ class ConsoleOperatorTest extends PageTest {
 
     @Test
     void shouldDeactivateDrainReactivateAndRemoveAnAgent() throws IOException {
-        up.post("""
+        up.services().create("""
                 {"id": "/mover", "cmd": "sleep 3600", "cpus": 0.05, "mem": 16}""");
-        up.running("/mover", 1);
-        var id = up.app("/mover").at("/tasks/0/slaveId").asText();
+        up.services().awaitRunning("/mover", 1);
+        var id = up.services().app("/mover").at("/tasks/0/slaveId").asText();
         var path = "/moorage/v1/agents/" + id;
         visit("/agents");
         activate(row(id).getByRole(AriaRole.LINK));
@@ -39,12 +39,13 @@ class ConsoleOperatorTest extends PageTest {
         activate(button("Drain"));
         page.keyboard().press("Escape");
         assertThat(button("Drain")).isFocused();
-        assertThat(up.get(path).has("drain")).isFalse();
+        assertThat(up.api().get(path).has("drain")).isFalse();
 
         drain();
-        assertThat(up.get(path).at("/drain/maxGracePeriodSeconds").asInt()).isEqualTo(2);
-        up.running("/mover", 1);
-        assertThat(up.app("/mover").at("/tasks/0/slaveId").asText()).isNotEqualTo(id);
+        assertThat(up.api().get(path).at("/drain/maxGracePeriodSeconds").asInt())
+                .isEqualTo(2);
+        up.services().awaitRunning("/mover", 1);
+        assertThat(up.services().app("/mover").at("/tasks/0/slaveId").asText()).isNotEqualTo(id);
 
         activate(button("Reactivate"));
         assertThat(pageStatus()).hasText("active");
@@ -55,7 +56,7 @@ class ConsoleOperatorTest extends PageTest {
         activate(button("Mark gone"));
         activate(button("Remove agent permanently"));
         assertThat(pageStatus()).hasText("gone");
-        assertThat(up.get(path).path("standing").asText()).isEqualTo("GONE");
+        assertThat(up.api().get(path).path("standing").asText()).isEqualTo("GONE");
     }
 
     private void drain() {
@@ -76,13 +77,16 @@ class ConsoleOperatorTest extends PageTest {
         check("Skip the checks");
         activate(button("Save quota"));
         assertThat(row("0 of 5,000")).isVisible();
-        assertThat(up.get("/moorage/v1/quota/research").at("/guarantees/cpus").asInt())
+        assertThat(up.api()
+                        .get("/moorage/v1/quota/research")
+                        .at("/guarantees/cpus")
+                        .asInt())
                 .isEqualTo(5000);
 
         activate(button("Edit quota"));
         submit("Guarantee of cpus", "");
         assertThat(row("0 of 5,000")).hasCount(0);
-        assertThat(up.get("/moorage/v1/quota").path("quotas")).isEmpty();
+        assertThat(up.api().get("/moorage/v1/quota").path("quotas")).isEmpty();
     }
 
     @Test
@@ -97,8 +101,12 @@ class ConsoleOperatorTest extends PageTest {
         submit("Priority", "-7");
 
         assertThat(page.locator(".stats")).containsText("Priority -7 Preemptible");
-        assertThat(up.get("/moorage/v1/weights").at("/weights/0/role").asText()).isEqualTo("eng/ci");
-        assertThat(up.get("/moorage/v1/priorities").at("/priorities/0/priority").asInt())
+        assertThat(up.api().get("/moorage/v1/weights").at("/weights/0/role").asText())
+                .isEqualTo("eng/ci");
+        assertThat(up.api()
+                        .get("/moorage/v1/priorities")
+                        .at("/priorities/0/priority")
+                        .asInt())
                 .isEqualTo(-7);
     }
 
@@ -129,12 +137,12 @@ class ConsoleOperatorTest extends PageTest {
         activate(button("Tear down framework"));
 
         assertThat(pageStatus()).hasText("completed");
-        assertThat(up.get("/moorage/v1/state").findValuesAsText("name")).doesNotContain(MARKUP);
+        assertThat(up.api().get("/moorage/v1/state").findValuesAsText("name")).doesNotContain(MARKUP);
     }
 
     @Test
     void shouldManageAnEngineCluster() throws IOException {
-        up.post("/moorage/v1/workloads/engine", """
+        up.api().post("/moorage/v1/workloads/engine", """
                 {"id": "tiny", "template": {"cpus": 0.05, "mem": 32,
                   "components": {
                     "head": {"ports": {"ui": 1}, "command": "echo up in $CLUSTER_ID; exec sleep 3600"},
@@ -145,7 +153,7 @@ class ConsoleOperatorTest extends PageTest {
         visit("/workloads");
         activate(link("tiny"));
         assertThat(pageStatus()).hasText("ready");
-        var address = up.get(path).at("/endpoints/0/address").asText();
+        var address = up.api().get(path).at("/endpoints/0/address").asText();
         assertThat(link(address)).hasAttribute("href", address);
         assertThat(page.getByText(MARKUP)).isVisible();
         assertNoMarkupRendered();
@@ -170,7 +178,7 @@ class ConsoleOperatorTest extends PageTest {
         activate(button("Remove"));
         activate(button("Remove workload"));
         assertThat(heading("Workloads")).isVisible();
-        up.await("the cluster is removed", () -> up.get(path).isEmpty());
+        up.await("the cluster is removed", () -> up.api().get(path).isEmpty());
     }
 
     /** Replaces the text of the first field with this label, and presses Enter. */

@@ -109,8 +109,9 @@ class ConsoleTourTest extends PageTest {
             var route = link.getAttribute("href").substring(1);
             pages.put(route.substring(1).replace('/', '-'), route);
         }
-        var task =
-                up.get("/moorage/v1/lists/tasks?q=training.head&status=running").at("/items/0");
+        var task = up.api()
+                .get("/moorage/v1/lists/tasks?q=training.head&status=running")
+                .at("/items/0");
         var frameworkId = task.path("frameworkId").asText();
         pages.put("service", "/services/%2Fshop%2Fweb");
         pages.put("autoscaled", "/services/%2Fshop%2Fsearch");

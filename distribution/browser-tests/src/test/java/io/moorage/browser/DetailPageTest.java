@@ -22,13 +22,13 @@ abstract class DetailPageTest extends PageTest {
     }
 
     static void deploy(String id, String command, String moreFields) throws IOException {
-        up.post(app(id, command, moreFields));
+        up.services().create(app(id, command, moreFields));
         awaitDeployed(id);
     }
 
     static void awaitDeployed(String id) {
         up.await(id + " is deployed", () -> {
-            var status = up.get("/v2/status/" + id);
+            var status = up.api().get("/v2/status/" + id);
             return status.has("id") && !status.has("deployment");
         });
     }

@@ -41,7 +41,7 @@ class EditorPageTest extends DetailPageTest {
         page.keyboard().press("Enter");
         submit("Discard changes");
         assertThat(heading("Services")).isVisible();
-        assertThat(up.has("/checked")).isFalse();
+        assertThat(up.services().has("/checked")).isFalse();
     }
 
     @Test
@@ -59,7 +59,7 @@ class EditorPageTest extends DetailPageTest {
 
         link("Edit").click();
         assertThat(editor()).containsText("sleep 3600");
-        assertThat(up.app("/kept").path("cmd").asText()).isEqualTo("sleep 3600");
+        assertThat(up.services().app("/kept").path("cmd").asText()).isEqualTo("sleep 3600");
     }
 
     @ParameterizedTest
@@ -92,38 +92,40 @@ class EditorPageTest extends DetailPageTest {
         button("Review").click();
         assertThat(dialog().locator(".cm-deletedChunk").first()).containsText("sleep 3600");
         assertThat(dialog().locator(".cm-changedLine").first()).containsText("sleep 7200");
-        up.put("/v2/apps/shared", json("{'labels':{'owner':'MARKUP'}}"));
+        up.api().put("/v2/apps/shared", json("{'labels':{'owner':'MARKUP'}}"));
 
         submit("Apply changes");
 
         assertThat(page.getByLabel("Concurrent changes")).containsText("owner");
         assertNoMarkupRendered();
-        assertThat(up.app("/shared").path("cmd").asText()).isEqualTo("sleep 3600");
+        assertThat(up.services().app("/shared").path("cmd").asText()).isEqualTo("sleep 3600");
 
         awaitDeployed("shared");
         button("Merge with my edit").click();
         submit("Review", "Apply changes");
 
-        assertThat(up.app("/shared").path("cmd").asText()).isEqualTo("sleep 7200");
-        assertThat(up.app("/shared").at("/labels/owner").asText()).isEqualTo(MARKUP);
+        assertThat(up.services().app("/shared").path("cmd").asText()).isEqualTo("sleep 7200");
+        assertThat(up.services().app("/shared").at("/labels/owner").asText()).isEqualTo(MARKUP);
     }
 
     @Test
     void shouldDiscardAnEditOrRecreateARemovedService() throws IOException {
         edit("removed");
-        up.put("/v2/apps/removed", json("{'cmd':'sleep 5000'}"));
+        up.api().put("/v2/apps/removed", json("{'cmd':'sleep 5000'}"));
         editor().press("Enter");
         button("Discard my edit").click();
         assertThat(editor()).containsText("sleep 5000");
         assertThat(region("Validation")).containsText("No changes to apply.");
 
-        up.delete("/v2/apps/removed");
-        up.await("it is removed", () -> !up.get("/v2/deployments").toString().contains("/removed"));
+        up.api().delete("/v2/apps/removed");
+        up.await(
+                "it is removed",
+                () -> !up.api().get("/v2/deployments").toString().contains("/removed"));
         type(app("removed", "sleep 9000", ""));
         button("Create it again").click();
         submit("Review", "Create");
 
-        assertThat(up.app("/removed").path("cmd").asText()).isEqualTo("sleep 9000");
+        assertThat(up.services().app("/removed").path("cmd").asText()).isEqualTo("sleep 9000");
     }
 
     @Test
@@ -133,13 +135,13 @@ class EditorPageTest extends DetailPageTest {
         link("Edit").click();
         assertThat(editor()).containsText("sleep 7200");
 
-        up.killHard();
+        up.kill();
         editor().press("Enter");
         assertThat(region("Validation")).containsText("Your edit is kept");
         up.startAgain();
         submit("Review", "Apply changes");
 
-        assertThat(up.app("/lasting").path("cmd").asText()).isEqualTo("sleep 7200");
+        assertThat(up.services().app("/lasting").path("cmd").asText()).isEqualTo("sleep 7200");
     }
 
     /** Deploys a service and changes its command in the editor, without applying that. */
@@ -147,6 +149,6 @@ class EditorPageTest extends DetailPageTest {
         deploy(id, "sleep 3600", "");
         visit("/services/%2F" + id);
         link("Edit").click();
-        type(up.get("/v2/definition/" + id).get("definition").toString().replace("sleep 3600", "sleep 7200"));
+        type(up.api().get("/v2/definition/" + id).get("definition").toString().replace("sleep 3600", "sleep 7200"));
     }
 }

@@ -21,10 +21,12 @@ class JobPagesTest extends DetailPageTest {
 
     @Test
     void shouldEditACronJobAndFollowItsGraph() throws IOException {
-        up.post("/v1/scheduler/iso8601", cron("extract", "true"));
-        up.post(
-                "/v1/scheduler/dependency",
-                json("{'name':'constructor','parents':['extract'],'command':'exit 1','retries':0," + SMALL + "}"));
+        up.api().post("/v1/scheduler/iso8601", cron("extract", "true"));
+        up.api()
+                .post(
+                        "/v1/scheduler/dependency",
+                        json("{'name':'constructor','parents':['extract'],'command':'exit 1','retries':0," + SMALL
+                                + "}"));
         visit("/jobs/extract");
         button("Run now").click();
         assertThat(region("Timeline").getByTitle("succeeded: ")).isVisible();
@@ -46,7 +48,7 @@ class JobPagesTest extends DetailPageTest {
 
     @Test
     void shouldKillARunAndCancelABackfill() throws IOException {
-        up.post("/v1/scheduler/iso8601", cron("slow", "sleep 3600"));
+        up.api().post("/v1/scheduler/iso8601", cron("slow", "sleep 3600"));
         visit("/jobs/slow");
         button("Run now").click();
         buttonIn(row("running"), "Kill").click();
@@ -63,7 +65,7 @@ class JobPagesTest extends DetailPageTest {
         submit("Cancel runs", "Cancel all runs");
 
         assertThat(row("running")).hasCount(0);
-        assertThat(up.get("/v1/scheduler/status/slow").get("history").findValuesAsText("outcome"))
+        assertThat(up.api().get("/v1/scheduler/status/slow").get("history").findValuesAsText("outcome"))
                 .containsExactly("KILLED", "KILLED");
     }
 
@@ -105,7 +107,8 @@ class JobPagesTest extends DetailPageTest {
         submit("Review", "Create");
         submit("Remove", "Remove job");
 
-        up.await("the copy is gone", () -> !up.get("/moorage/v1/batch/ci2").has("id"));
+        up.await(
+                "the copy is gone", () -> !up.api().get("/moorage/v1/batch/ci2").has("id"));
     }
 
     @Test
@@ -123,7 +126,9 @@ class JobPagesTest extends DetailPageTest {
         assertThat(page.locator("tbody tr")).hasCount(1);
 
         submit("Cancel", "Cancel job");
-        up.await("the job is gone", () -> !up.get("/moorage/v1/batch/large").has("id"));
+        up.await(
+                "the job is gone",
+                () -> !up.api().get("/moorage/v1/batch/large").has("id"));
     }
 
     private static String cron(String name, String command) {
@@ -131,6 +136,6 @@ class JobPagesTest extends DetailPageTest {
     }
 
     private static void batch(String fields) throws IOException {
-        up.post("/moorage/v1/batch", json("{" + fields + "," + SMALL + "}"));
+        up.api().post("/moorage/v1/batch", json("{" + fields + "," + SMALL + "}"));
     }
 }

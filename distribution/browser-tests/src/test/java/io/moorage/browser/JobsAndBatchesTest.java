@@ -114,8 +114,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     @Tag("scenarios")
     void shouldShowGpusAndCustomResources() throws IOException {
         var needs = ",\"gpus\":1,\"resources\":{\"fpga\":2}";
-        up.post("{\"id\":\"needs\",\"cmd\":\"x\"" + needs + "}");
-        up.post("/moorage/v1/batch", "{\"id\":\"needs\",\"tasks\":[\"x\"]" + needs + "}");
+        up.services().create("{\"id\":\"needs\",\"cmd\":\"x\"" + needs + "}");
+        up.api().post("/moorage/v1/batch", "{\"id\":\"needs\",\"tasks\":[\"x\"]" + needs + "}");
         createJob("needs", YEARLY + ",\"command\":\"x\"" + needs);
 
         for (var path : List.of("services/%2Fneeds", "jobs/needs", "batches/needs")) {
@@ -169,7 +169,7 @@ class JobsAndBatchesTest extends DetailPageTest {
     @Tag("scenarios")
     void shouldRerunAWorkflowFromAStep() throws IOException {
         // given
-        up.post("/moorage/v1/batch", """
+        up.api().post("/moorage/v1/batch", """
                 {"id":"flow","command":"true","cpus":0.05,"mem":16,"steps":[{"name":"build"},
                  {"name":"test","after":["build"],"matrix":{"JDK":[21]}},{"name":"alert","afterFailure":["test"]}]}""");
         page.navigate(up.url() + "/#/batches/flow");
@@ -214,18 +214,19 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     private static void createJob(String name, String rest) throws IOException {
-        up.post("/v1/scheduler/iso8601", "{\"name\":\"%s\",%s}".formatted(name, rest));
+        up.api().post("/v1/scheduler/iso8601", "{\"name\":\"%s\",%s}".formatted(name, rest));
     }
 
     private static void createBatch(String id, int tasks, String command) throws IOException {
-        up.post(
-                "/moorage/v1/batch",
-                "{\"id\":\"%s\",\"array\":%d,\"command\":\"%s\",\"cpus\":0.05,\"mem\":16}"
-                        .formatted(id, tasks, command));
+        up.api()
+                .post(
+                        "/moorage/v1/batch",
+                        "{\"id\":\"%s\",\"array\":%d,\"command\":\"%s\",\"cpus\":0.05,\"mem\":16}"
+                                .formatted(id, tasks, command));
     }
 
     private static JsonNode job(String name) {
-        return up.get("/v1/scheduler/job/" + name + "?embed=moorage.explain");
+        return up.api().get("/v1/scheduler/job/" + name + "?embed=moorage.explain");
     }
 
     private static List<JsonNode> history(String name) {
@@ -240,11 +241,11 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     private static JsonNode batch(String id) {
-        return up.get("/moorage/v1/batch/" + id);
+        return up.api().get("/moorage/v1/batch/" + id);
     }
 
     private static List<String> taskIds(String id) {
-        return elements(up.get("/moorage/v1/batch/" + id + "/results"), "results").stream()
+        return elements(up.api().get("/moorage/v1/batch/" + id + "/results"), "results").stream()
                 .map(result -> result.path("taskId").asText())
                 .toList();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,9 +34,9 @@ final class OpenApiClient implements AutoCloseable {
     /** The IDs of the operations that have returned a success. */
     final Set<String> succeeded = new HashSet<>();
 
-    OpenApiClient(RunningUp up) {
+    OpenApiClient(LocalCluster up) {
         url = up.url() + ROOT;
-        document = up.get(ROOT + "/openapi.json");
+        document = up.api().get(ROOT + "/openapi.json");
         schemas = new StrictSchemas(document);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.testing.LocalCluster;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +25,7 @@ class OpenApiResponsesTest {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|workloads/).*");
 
-    private static RunningUp up;
+    private static LocalCluster up;
     private static OpenApiClient api;
 
     /** Values for the path parameters. */
@@ -32,7 +33,8 @@ class OpenApiResponsesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        up = new RunningUp(List.of("--prices", "cpus=0.5,currency=USD"), "engines");
+        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines")
+                .start("--prices", "cpus=0.5,currency=USD");
         api = new OpenApiClient(up);
         submitWork();
         var task = awaitTask("workload=tiny&status=running");
@@ -49,7 +51,9 @@ class OpenApiResponsesTest {
                 "workloadId", "huge",
                 "name", "ray");
         awaitTask("workload=/web&status=running");
-        up.await("the workflow has failed", () -> up.get(ROOT + "/batch/ci").has("endedAt"));
+        up.await(
+                "the workflow has failed",
+                () -> up.api().get(ROOT + "/batch/ci").has("endedAt"));
     }
 
     private static void submitWork() throws Exception {
@@ -77,8 +81,9 @@ class OpenApiResponsesTest {
 
     private static JsonNode awaitTask(String filter) {
         var path = ROOT + "/lists/tasks?" + filter;
-        up.await("a task with " + filter, () -> !up.get(path).path("items").isEmpty());
-        return up.get(path).at("/items/0");
+        up.await(
+                "a task with " + filter, () -> !up.api().get(path).path("items").isEmpty());
+        return up.api().get(path).at("/items/0");
     }
 
     @AfterAll
@@ -121,7 +126,7 @@ class OpenApiResponsesTest {
         api.call("POST", "/batch", "{'id':'once','command':'sleep 600','array':1,%s}".formatted(SMALL));
         var taskId = awaitTask("workload=once&status=running").get("id").asText();
         api.call("DELETE", "/batch/once/tasks/" + taskId, "");
-        up.await("the job has failed", () -> up.get(ROOT + "/batch/once").has("endedAt"));
+        up.await("the job has failed", () -> up.api().get(ROOT + "/batch/once").has("endedAt"));
         api.call("POST", "/batch/once/retry", "{'failed':true}");
         api.call("DELETE", "/batch/once", "");
         api.call("POST", "/workloads/engine", ENGINE.replace("tiny", "other"));

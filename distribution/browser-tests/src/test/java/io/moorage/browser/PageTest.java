@@ -8,9 +8,14 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import io.moorage.master.identity.Tokens;
+import io.moorage.testing.LocalCluster;
+import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +32,7 @@ abstract class PageTest {
     /** Text that must be shown literally. It needs no escaping in JSON or in double quotes of a shell. */
     static final String MARKUP = "<img src=x onerror='window.struck=1'><script>window.struck=1</script>";
 
-    static RunningUp up;
+    static LocalCluster up;
     private static Chromium chromium;
     Page page;
 
@@ -38,7 +43,8 @@ abstract class PageTest {
         assumeTrue(pageIsBuilt(), "The user interface was built without Node and npm; see core/ui/README.md.");
         PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_MILLIS);
         chromium = new Chromium(executable.get());
-        up = new RunningUp(flags, moreFrameworks);
+        var frameworks = Stream.concat(Stream.of("marathon-like", "chronos-like", "batch"), Stream.of(moreFrameworks));
+        up = new LocalCluster(frameworks.toArray(String[]::new)).start(flags.toArray(String[]::new));
     }
 
     /** The plain page has no file beside its index. */
@@ -71,6 +77,11 @@ abstract class PageTest {
         assertThat(chromium.complaints)
                 .as("Errors of the page and of its security policy")
                 .isEmpty();
+    }
+
+    /** Returns a token that signs the cluster's owner in for a few minutes. */
+    static String ownerToken() throws IOException {
+        return new Tokens(ClusterSecret.read(up.data().resolve("master/secret"))).ownersFrom(Instant.now());
     }
 
     /** Opens a route such as {@code /services?q=web}. */

@@ -22,17 +22,19 @@ class PlotsTest extends DetailPageTest {
     @BeforeAll
     static void startUp() throws IOException {
         start(List.of("--agents", "2"), "engines");
-        up.post(json("{'id':'/web','role':'shop','cmd':'sleep 3600','cpus':0.01,'mem':20,'instances':2,"
-                + "'constraints':[['hostname','UNIQUE']]}"));
-        up.post("/moorage/v1/workloads/engine", json("""
+        up.services()
+                .create(json("{'id':'/web','role':'shop','cmd':'sleep 3600','cpus':0.01,'mem':20,'instances':2,"
+                        + "'constraints':[['hostname','UNIQUE']]}"));
+        up.api().post("/moorage/v1/workloads/engine", json("""
                 {'id':'tiny','role':'shop','template':{'cpus':0.01,'mem':50,
                  'components':{'head':{'command':'exec sleep 3600'}}}}"""));
-        up.post("/moorage/v1/batch", json("""
+        up.api().post("/moorage/v1/batch", json("""
                 {'id':'ci','command':'sleep 3600','cpus':0.01,
                  'steps':[{'name':'lint','mem':30},{'name':'test','mem':70}]}"""));
         up.await(
                 "all tasks run",
-                () -> up.get("/moorage/v1/lists/tasks?status=running")
+                () -> up.api()
+                                .get("/moorage/v1/lists/tasks?status=running")
                                 .path("total")
                                 .asInt()
                         == 5);
@@ -49,7 +51,7 @@ class PlotsTest extends DetailPageTest {
 
     @Test
     void shouldPlotEachAgent() {
-        for (var agent : up.get("/moorage/v1/lists/agents").path("items")) {
+        for (var agent : up.api().get("/moorage/v1/lists/agents").path("items")) {
             visit("/agents/" + agent.path("id").asText() + "?period=15m");
             assertPlots(agent.at("/allocated/mem").asInt());
         }

@@ -37,7 +37,7 @@ class PluginListTest extends PageTest {
     void shouldFollowAnAgentsPlugins() throws IOException {
         visit("/plugins");
 
-        var zip = Files.writeString(up.agentPlugins().resolve("cracked.zip"), "This is no zip.");
+        var zip = Files.writeString(up.agentData().resolve("agent-plugins").resolve("cracked.zip"), "This is no zip.");
         assertThat(row("cracked")).containsText("failed");
         assertThat(row("cracked").getByTestId("reason")).containsText("not a readable zip");
 
@@ -50,10 +50,11 @@ class PluginListTest extends PageTest {
         // given
         visit("/plugins");
         assertThat(row("cron")).containsText("chronos");
-        var zip = Files.writeString(Files.createDirectories(up.plugins()).resolve("torn.zip"), "This is no zip.");
+        var zip = Files.writeString(
+                Files.createDirectories(up.data().resolve("master/plugins")).resolve("torn.zip"), "This is no zip.");
 
         // when
-        up.killHard();
+        up.kill();
         up.startAgain();
 
         // then

@@ -30,9 +30,9 @@ class PluginPagesTest extends PageTest {
 
     @BeforeEach
     void signIn() throws IOException {
-        client = new MasterClient(MasterAddress.parse(up.url(), "the test"), "the test").bearing(up.token());
+        client = new MasterClient(MasterAddress.parse(up.url(), "the test"), "the test").bearing(ownerToken());
         page.navigate(up.url());
-        page.getByTestId("token").fill(up.token());
+        page.getByTestId("token").fill(ownerToken());
         button("Sign in").click();
     }
 
@@ -64,7 +64,7 @@ class PluginPagesTest extends PageTest {
         try (var zips = Files.newDirectoryStream(Path.of("../../plugins/example-crew/target"), "*.zip")) {
             install(Files.copy(
                     zips.iterator().next(),
-                    Files.createDirectories(up.plugins()).resolve("crew.zip")));
+                    Files.createDirectories(up.data().resolve("master/plugins")).resolve("crew.zip")));
         }
         var crews = "/moorage/v1/workloads/crew";
         up.await("the kind is served", () -> client.get(crews).ok());
@@ -86,7 +86,7 @@ class PluginPagesTest extends PageTest {
 
     @Test
     void shouldLetAPluginPageUseOnlyItsOwnRoutes() throws Exception {
-        install(NotePluginZip.write(up.plugins()));
+        install(NotePluginZip.write(up.data().resolve("master/plugins")));
         page.locator("nav").getByText("Notes").click();
         var frame = page.frameLocator("iframe");
 

@@ -21,8 +21,11 @@ class ServicePageTest extends DetailPageTest {
     @Test
     void shouldNameTheFailingCheckAndRollBackFromTheHistory() throws IOException {
         deploy("web", "sleep 3600", ",'instances':2");
-        var good = up.app("/web").path("version").asText();
-        up.put("/v2/apps/web", json("{'healthChecks':[{'protocol':'COMMAND','command':{'value':'false # MARKUP'}}]}"));
+        var good = up.services().app("/web").path("version").asText();
+        up.api()
+                .put(
+                        "/v2/apps/web",
+                        json("{'healthChecks':[{'protocol':'COMMAND','command':{'value':'false # MARKUP'}}]}"));
         visit("/services/%2Fweb");
 
         assertThat(page.getByTestId("why")).containsText("not passing the health check (COMMAND false # " + MARKUP);
@@ -37,18 +40,19 @@ class ServicePageTest extends DetailPageTest {
         assertThat(dialog().locator(".cm-changedLine").first()).containsText("healthChecks");
         assertNoMarkupRendered();
         page.getByLabel("Compare with")
-                .selectOption(up.app("/web").path("version").asText());
+                .selectOption(up.services().app("/web").path("version").asText());
         assertThat(dialog()).containsText("sleep 3600");
         submit("Close");
         submit("Roll back to " + good, "Roll back service");
 
         assertThat(region("Deployment")).hasCount(0);
-        assertThat(up.app("/web").path("healthChecks")).isEmpty();
+        assertThat(up.services().app("/web").path("healthChecks")).isEmpty();
     }
 
     @Test
     void shouldRetryACrashingServiceAndOverrideItsDeploymentWithAFix() throws IOException {
-        up.post(app("crash", "exit 3", ",'backoffSeconds':250,'upgradeStrategy':{'minHealthySeconds':30}"));
+        up.services()
+                .create(app("crash", "exit 3", ",'backoffSeconds':250,'upgradeStrategy':{'minHealthySeconds':30}"));
         visit("/services/%2Fcrash?tab=exits");
 
         button("Retry now").click();
@@ -79,8 +83,11 @@ class ServicePageTest extends DetailPageTest {
 
     @Test
     void shouldShowTheDnsNameAndProxyAddresses() throws IOException {
-        up.post(app(
-                "shop/front", "sleep 3600", ",'instances':0,'ports':[10080],'labels':{'HAPROXY_0_VHOST':'shop.test'}"));
+        up.services()
+                .create(app(
+                        "shop/front",
+                        "sleep 3600",
+                        ",'instances':0,'ports':[10080],'labels':{'HAPROXY_0_VHOST':'shop.test'}"));
 
         visit("/services/%2Fshop%2Ffront");
 
@@ -93,7 +100,7 @@ class ServicePageTest extends DetailPageTest {
         var container = "{'name':'%1$s','exec':{'command':{'shell':'echo %1$s v1; sleep 3600'}},'resources':{%2$s}}";
         var pod = json("{'id':'/duo','containers':[%s,%s]}"
                 .formatted(container.formatted("one", SMALL), container.formatted("two", SMALL)));
-        up.post("/v2/pods", pod);
+        up.api().post("/v2/pods", pod);
         awaitDeployed("duo");
         visit("/pods/%2Fduo");
         buttonIn(row("two"), "Logs").last().click();
@@ -119,13 +126,13 @@ class ServicePageTest extends DetailPageTest {
         scale("pod", 2);
         assertThat(page.getByText("2 of 2 instances ready")).isVisible();
         submit("Remove", "Remove pod");
-        up.await("the pod is gone", () -> !up.get("/v2/pods/duo").has("id"));
+        up.await("the pod is gone", () -> !up.api().get("/v2/pods/duo").has("id"));
     }
 
     private static String podTask() {
         up.await(
                 "the pod has an instance",
-                () -> up.get("/v2/instances/duo").path("total").asInt() == 1);
-        return up.get("/v2/instances/duo").at("/items/0/tasks/0/id").asText();
+                () -> up.api().get("/v2/instances/duo").path("total").asInt() == 1);
+        return up.api().get("/v2/instances/duo").at("/items/0/tasks/0/id").asText();
     }
 }

@@ -28,7 +28,7 @@ class SignInTest extends PageTest {
     @Test
     void shouldAskForATokenAndKeepItToItself() throws IOException {
         // given
-        var token = up.token();
+        var token = ownerToken();
         page.navigate(up.url());
         assertThat(heading("Authentication required")).isVisible();
 
@@ -97,7 +97,7 @@ class SignInTest extends PageTest {
                 .post(
                         URI.create(up.url()).resolve(path).toString(),
                         RequestOptions.create()
-                                .setHeader("authorization", "Bearer " + up.token())
+                                .setHeader("authorization", "Bearer " + ownerToken())
                                 .setData(body));
         Assertions.assertThat(response.ok()).as(response.text()).isTrue();
         return response.text();

@@ -22,8 +22,8 @@ class TaskAndAgentTablesTest extends DetailPageTest {
         start(List.of());
         up.await(
                 "the agent registers",
-                () -> up.get("/moorage/v1/agents").at("/agents/0").has("id"));
-        var agent = up.get("/moorage/v1/agents").at("/agents/0");
+                () -> up.api().get("/moorage/v1/agents").at("/agents/0").has("id"));
+        var agent = up.api().get("/moorage/v1/agents").at("/agents/0");
         agentId = agent.path("id").asText();
         hostname = agent.path("hostname").asText();
     }
@@ -43,13 +43,16 @@ class TaskAndAgentTablesTest extends DetailPageTest {
         assertThat(heading(hostname)).isVisible();
         page.goBack();
         row("/web").getByRole(AriaRole.LINK).first().click();
-        assertThat(page.locator("main")).containsText(up.running("/web", 1).first());
+        assertThat(page.locator("main"))
+                .containsText(up.services().awaitRunning("/web", 1).first());
     }
 
     @Test
     void shouldPageThroughTasksInBothDirections() throws IOException {
-        up.post("/moorage/v1/batch", json("{'id':'many','command':'true','array':60," + SMALL + "}"));
-        up.await("the job has finished", () -> up.get("/moorage/v1/batch/many").has("endedAt"));
+        up.api().post("/moorage/v1/batch", json("{'id':'many','command':'true','array':60," + SMALL + "}"));
+        up.await(
+                "the job has finished",
+                () -> up.api().get("/moorage/v1/batch/many").has("endedAt"));
         visit("/tasks?q=many&status=finished&sort=id");
         assertPage("1–25 of 60", 0);
         assertThat(button("Previous page")).isDisabled();
@@ -66,7 +69,8 @@ class TaskAndAgentTablesTest extends DetailPageTest {
     }
 
     private void assertPage(String range, int offset) {
-        var first = up.get("/moorage/v1/lists/tasks?q=many&status=finished&sort=id&offset=" + offset)
+        var first = up.api()
+                .get("/moorage/v1/lists/tasks?q=many&status=finished&sort=id&offset=" + offset)
                 .at("/items/0/id");
         assertThat(page.locator(".pager")).containsText(range);
         assertThat(rows().getByRole(AriaRole.LINK).first()).hasAttribute("title", first.asText());
@@ -78,15 +82,16 @@ class TaskAndAgentTablesTest extends DetailPageTest {
         tab("Executors").click();
         assertThat(page.getByText("No executors.")).isVisible();
 
-        up.post(app("custom", "3600", ",'executor':'/bin/sleep'"));
+        up.services().create(app("custom", "3600", ",'executor':'/bin/sleep'"));
         assertThat(rows()).containsText("custom.instance-");
         assertThat(tab("Executors")).hasText("Executors1");
         assertThat(rows().getByRole(AriaRole.LINK))
                 .hasAttribute(
                         "href",
-                        "#/frameworks/" + up.get("/v2/info").path("frameworkId").asText());
+                        "#/frameworks/"
+                                + up.api().get("/v2/info").path("frameworkId").asText());
 
-        up.delete("/v2/apps/custom?force=true");
+        up.api().delete("/v2/apps/custom?force=true");
         assertThat(page.getByText("No executors.")).isVisible();
     }
 
@@ -98,16 +103,17 @@ class TaskAndAgentTablesTest extends DetailPageTest {
         tab("Reservations").click();
         assertThat(page.getByText("No reservations or volumes.")).isVisible();
 
-        up.post(
-                path + "/reserve",
-                json("{'resources':[{'name':'mem',%1$s},{'name':'disk',%1$s}]}".formatted(reserved)));
-        up.post(path + "/volumes/create", json("""
+        up.api()
+                .post(
+                        path + "/reserve",
+                        json("{'resources':[{'name':'mem',%1$s},{'name':'disk',%1$s}]}".formatted(reserved)));
+        up.api().post(path + "/volumes/create", json("""
                 {'volumes':[{'name':'disk',%s,
                  'disk':{'persistence':{'id':'orders'},'volume':{'container_path':'data','mode':'RW'}}}]}""".formatted(reserved)));
 
         assertThat(row("orders").locator("td")).hasText(new String[] {"db", "dynamic", "Disk", "orders", "64 MiB"});
         assertThat(row("Memory").locator("td")).hasText(new String[] {"db", "dynamic", "Memory", "", "64 MiB"});
-        up.post(path + "/unreserve", json("{'resources':[{'name':'mem',%s}]}".formatted(reserved)));
+        up.api().post(path + "/unreserve", json("{'resources':[{'name':'mem',%s}]}".formatted(reserved)));
         assertThat(rows()).hasCount(1);
     }
 

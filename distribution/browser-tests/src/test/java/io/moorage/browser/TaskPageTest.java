@@ -88,7 +88,7 @@ class TaskPageTest extends DetailPageTest {
         var sandbox = openTask("lasting", "echo before");
         assertThat(log()).hasText("before");
 
-        up.killHard();
+        up.kill();
         assertThat(page.getByTestId("log-status")).containsText("Cannot reach the master");
         assertThat(log()).hasText("before");
         append(sandbox, "during\n");
@@ -158,7 +158,7 @@ class TaskPageTest extends DetailPageTest {
         visit("/services/%2F" + id);
         link("Open task").click();
         assertThat(tab("Terminal")).isVisible();
-        return up.sandbox(up.running("/" + id, 1).first());
+        return up.sandbox(up.services().awaitRunning("/" + id, 1).first());
     }
 
     private Locator lines() {

@@ -43,10 +43,10 @@ class UsagePageTest extends PageTest {
         assertThat(page.locator(".stats")).containsText("Cost (USD)");
 
         // The open page recovers when the master returns.
-        up.killHard();
+        up.kill();
         writeHistory();
         up.startAgain();
-        up.post("{\"id\":\"/live\",\"cmd\":\"sleep 999\",\"cpus\":0.1,\"mem\":32}");
+        up.services().create("{\"id\":\"/live\",\"cmd\":\"sleep 999\",\"cpus\":0.1,\"mem\":32}");
         assertThat(rows().first()).containsText(WORKLOAD);
         assertThat(rows().first()).containsText("320.00");
         assertThat(page.locator("main")).containsText("that no master recorded");
@@ -66,7 +66,8 @@ class UsagePageTest extends PageTest {
     private void searchSortAndExport() throws IOException {
         up.await(
                 "the app is recorded",
-                () -> up.get("/moorage/v1/usage/report?workload=/live")
+                () -> up.api()
+                                .get("/moorage/v1/usage/report?workload=/live")
                                 .path("total")
                                 .asInt()
                         == 1);
@@ -132,7 +133,7 @@ class UsagePageTest extends PageTest {
     }
 
     private static void writeHistory() throws IOException {
-        var store = new UsageStore(up.plugins().resolveSibling("usage"));
+        var store = new UsageStore(up.data().resolve("master/plugins").resolveSibling("usage"));
         var step = Resolution.TEN_MINUTES;
         long start = step.start(Instant.now().minus(Duration.ofHours(21)).toEpochMilli());
         for (int i = 0; i < 120; i++) {

@@ -40,7 +40,7 @@ class UserInterfaceTest extends DetailPageTest {
         // then
         assertThat(heading("/created")).isVisible();
         assertThat(page.getByText("1 of 1 instance ready")).isVisible();
-        assertThat(up.running("/created", 1)).hasSize(1);
+        assertThat(up.services().awaitRunning("/created", 1)).hasSize(1);
     }
 
     @Test
@@ -59,32 +59,33 @@ class UserInterfaceTest extends DetailPageTest {
 
         // then
         assertThat(region("Validation")).containsText("/instances");
-        assertThat(up.has("/refused")).isFalse();
+        assertThat(up.services().has("/refused")).isFalse();
     }
 
     @Test
     void shouldScaleAService() throws IOException {
         // given
         openService("/scaled", sleeper("/scaled", 1));
-        up.running("/scaled", 1);
+        up.services().awaitRunning("/scaled", 1);
 
         // when
         scale("service", 3);
 
         // then
         assertThat(page.getByText("3 of 3 instances ready")).isVisible();
-        assertThat(up.running("/scaled", 3)).hasSize(3);
+        assertThat(up.services().awaitRunning("/scaled", 3)).hasSize(3);
     }
 
     @Test
     void shouldPausePromoteAndRollBackADeployment() throws IOException {
         // given
         openService("/canary", sleeper("/canary", 2));
-        up.running("/canary", 2);
-        var command = up.app("/canary").get("cmd");
-        up.put(
-                "/v2/apps/canary",
-                "{\"cmd\": \"sleep 7200\", \"upgradeStrategy\": {\"canaries\": 1, \"minHealthySeconds\": 0}}");
+        up.services().awaitRunning("/canary", 2);
+        var command = up.services().app("/canary").get("cmd");
+        up.api()
+                .put(
+                        "/v2/apps/canary",
+                        "{\"cmd\": \"sleep 7200\", \"upgradeStrategy\": {\"canaries\": 1, \"minHealthySeconds\": 0}}");
         assertThat(region("Deployment")).containsText("1 of 1 canaries available");
         assertThat(page.getByText("awaiting promotion")).hasCount(2);
 
@@ -99,7 +100,7 @@ class UserInterfaceTest extends DetailPageTest {
         // then
         up.await(
                 "the first command is restored",
-                () -> command.equals(up.app("/canary").get("cmd")));
+                () -> command.equals(up.services().app("/canary").get("cmd")));
     }
 
     @Test
@@ -111,19 +112,19 @@ class UserInterfaceTest extends DetailPageTest {
         var before = ring.textContent();
 
         // when
-        up.post(sleeper("/in-the-ring", 1));
+        up.services().create(sleeper("/in-the-ring", 1));
 
         // then
         assertThat(ring).not().hasText(before);
         assertThat(ring).containsText("up to date, 0 followers");
-        assertThat(up.running("/in-the-ring", 1)).hasSize(1);
+        assertThat(up.services().awaitRunning("/in-the-ring", 1)).hasSize(1);
     }
 
     @Test
     void shouldRestartAService() throws IOException {
         // given
         openService("/restarted", sleeper("/restarted", 1));
-        var before = up.running("/restarted", 1).first();
+        var before = up.services().awaitRunning("/restarted", 1).first();
         assertThat(page.getByRole(AriaRole.CELL).getByText("running")).isVisible();
 
         // when
@@ -132,23 +133,27 @@ class UserInterfaceTest extends DetailPageTest {
         // then
         assertThat(button("Kill " + before)).hasCount(0);
         assertThat(page.getByText("1 of 1 instance ready")).isVisible();
-        assertThat(up.running("/restarted", 1)).doesNotContain(before);
+        assertThat(up.services().awaitRunning("/restarted", 1)).doesNotContain(before);
     }
 
     @Test
     void shouldKillATask() throws IOException {
         // given
         openService("/killed", sleeper("/killed", 1));
-        var before = up.running("/killed", 1).first();
+        var before = up.services().awaitRunning("/killed", 1).first();
 
         // when
         button("Kill " + before).click();
-        assertThat(up.running("/killed", 1)).as("before it is confirmed").contains(before);
+        assertThat(up.services().awaitRunning("/killed", 1))
+                .as("before it is confirmed")
+                .contains(before);
         button("Kill task").click();
 
         // then
         assertThat(button("Kill " + before)).hasCount(0);
-        up.await("another task runs", () -> !up.running("/killed", 1).contains(before));
+        up.await(
+                "another task runs",
+                () -> !up.services().awaitRunning("/killed", 1).contains(before));
     }
 
     @Test
@@ -170,14 +175,14 @@ class UserInterfaceTest extends DetailPageTest {
         button("Remove service").click();
 
         // then
-        up.await("the app is gone", () -> !up.has("/too-big"));
+        up.await("the app is gone", () -> !up.services().has("/too-big"));
     }
 
     @Test
     void shouldRemoveAService() throws IOException {
         // given
         openService("/removed", sleeper("/removed", 1));
-        up.running("/removed", 1);
+        up.services().awaitRunning("/removed", 1);
 
         // when
         button("Remove").focus();
@@ -187,7 +192,7 @@ class UserInterfaceTest extends DetailPageTest {
 
         // then
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
-        assertThat(up.has("/removed")).isTrue();
+        assertThat(up.services().has("/removed")).isTrue();
 
         // when
         page.keyboard().press("Enter");
@@ -196,7 +201,7 @@ class UserInterfaceTest extends DetailPageTest {
 
         // then
         assertThat(heading("Services")).isVisible();
-        up.await("the app is gone", () -> !up.has("/removed"));
+        up.await("the app is gone", () -> !up.services().has("/removed"));
     }
 
     @Test
@@ -211,7 +216,8 @@ class UserInterfaceTest extends DetailPageTest {
         assertThat(tail).not().containsText("second");
 
         // when
-        Files.createFile(up.sandbox(up.running("/talking", 1).first()).resolve("go"));
+        Files.createFile(
+                up.sandbox(up.services().awaitRunning("/talking", 1).first()).resolve("go"));
 
         // then
         assertThat(tail).containsText("second");
@@ -267,7 +273,7 @@ class UserInterfaceTest extends DetailPageTest {
         assertThat(why).hasCount(0);
         up.await(
                 "it wants none",
-                () -> up.app("/too-many-cpus").path("instances").asInt() == 0);
+                () -> up.services().app("/too-many-cpus").path("instances").asInt() == 0);
     }
 
     @Test
@@ -291,7 +297,7 @@ class UserInterfaceTest extends DetailPageTest {
         button("Remove service").click();
 
         // then
-        up.await("the app is gone", () -> !up.has("/failed"));
+        up.await("the app is gone", () -> !up.services().has("/failed"));
     }
 
     @Test
@@ -300,11 +306,11 @@ class UserInterfaceTest extends DetailPageTest {
     void shouldSayThatTheConnectionIsLostAndComeBack() throws Exception {
         // given
         openService("/lasting", sleeper("/lasting", 1));
-        var before = up.running("/lasting", 1);
+        var before = up.services().awaitRunning("/lasting", 1);
         assertThat(page.getByTestId("connection")).hasText("live");
 
         // when
-        up.killHard();
+        up.kill();
 
         // then
         assertThat(page.getByTestId("connection")).containsText("connection lost");
@@ -315,7 +321,7 @@ class UserInterfaceTest extends DetailPageTest {
         // then
         assertThat(page.getByTestId("connection")).hasText("live");
         assertThat(page.getByText("1 of 1 instance ready")).isVisible();
-        assertThat(up.running("/lasting", 1)).isEqualTo(before);
+        assertThat(up.services().awaitRunning("/lasting", 1)).isEqualTo(before);
     }
 
     private static String sleeper(String id, int instances) {
@@ -324,7 +330,7 @@ class UserInterfaceTest extends DetailPageTest {
     }
 
     private void openService(String id, String definition) throws IOException {
-        up.post(definition);
+        up.services().create(definition);
         page.navigate(up.url() + "/#/services/" + URLEncoder.encode(id, StandardCharsets.UTF_8));
         assertThat(heading(id)).isVisible();
     }

@@ -38,25 +38,27 @@ class WorkloadPageTest extends DetailPageTest {
 
         submit("Delete data", "Delete workload and data");
         assertThat(heading("Workloads")).isVisible();
-        up.await("the data is deleted", () -> up.get(ENGINES + "/store").isEmpty() && volumes() == 0);
+        up.await("the data is deleted", () -> up.api().get(ENGINES + "/store").isEmpty() && volumes() == 0);
     }
 
     @Test
     void shouldRestoreAndDeleteTheKeptVolumeOfAService() throws IOException {
         var list = "/moorage/v1/lists/volumes";
-        up.post(json("""
+        up.services().create(json("""
                 {'id':'/db','cmd':'exec sleep 3600',%s,
                  'container':{'volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':8}}]}}""".formatted(SMALL)));
-        up.await("the volume is in use", () -> up.get(list).at("/counts/in-use").asInt() == 1);
-        var id = up.get(list).at("/items/0/id").asText();
-        up.delete("/v2/apps/db");
+        up.await(
+                "the volume is in use",
+                () -> up.api().get(list).at("/counts/in-use").asInt() == 1);
+        var id = up.api().get(list).at("/items/0/id").asText();
+        up.api().delete("/v2/apps/db");
         visit("/volumes");
         assertThat(row(id)).containsText("kept");
 
         submit("Restore " + id, "Restore volume");
         up.await(
                 "it waits for the app",
-                () -> up.get(list).at("/items/0/adoptable").asBoolean());
+                () -> up.api().get(list).at("/items/0/adoptable").asBoolean());
 
         submit("Delete " + id, "Delete data");
         up.await("the data is deleted", () -> volumes() == 0);
@@ -84,12 +86,14 @@ class WorkloadPageTest extends DetailPageTest {
 
         page.getByLabel("Count of part29").fill("1");
         button("Scale part29").click();
-        up.await("it is scaled", () -> up.get(ENGINES + "/wide").path("desired").asInt() == 2);
+        up.await(
+                "it is scaled",
+                () -> up.api().get(ENGINES + "/wide").path("desired").asInt() == 2);
     }
 
     @Test
     void shouldDismissOrOverrideTheRejectionOfAChangeDuringADeployment() throws IOException {
-        up.post(json("{'id':'/stuck','cmd':'sleep 3600','cpus':999,'mem':16}"));
+        up.services().create(json("{'id':'/stuck','cmd':'sleep 3600','cpus':999,'mem':16}"));
         visit("/workloads/service/%2Fstuck");
         var toast = page.getByTestId("outcome");
         page.getByLabel("Count of instances").fill("3");
@@ -98,23 +102,25 @@ class WorkloadPageTest extends DetailPageTest {
         assertThat(button("Override the deployment")).isFocused();
         button("Dismiss").click();
         assertThat(toast).isEmpty();
-        assertThat(up.app("/stuck").path("instances").asInt()).isOne();
+        assertThat(up.services().app("/stuck").path("instances").asInt()).isOne();
 
         button("Scale instances").click();
         button("Override the deployment").click();
         assertThat(toast).hasText("Scale instances: done.");
-        assertThat(up.app("/stuck").path("instances").asInt()).isEqualTo(3);
+        assertThat(up.services().app("/stuck").path("instances").asInt()).isEqualTo(3);
     }
 
     private static void engine(String id, String components) throws IOException {
-        up.post(
-                ENGINES,
-                json("{'id':'%s','template':{%s,'command':'exec sleep 3600','components':{%s}}}"
-                        .formatted(id, SMALL, components)));
+        up.api()
+                .post(
+                        ENGINES,
+                        json("{'id':'%s','template':{%s,'command':'exec sleep 3600','components':{%s}}}"
+                                .formatted(id, SMALL, components)));
     }
 
     private static int volumes() {
-        return up.get("/moorage/v1/state")
+        return up.api()
+                .get("/moorage/v1/state")
                 .at("/agents/0/resourcesByKind")
                 .findValues("persistence")
                 .size();

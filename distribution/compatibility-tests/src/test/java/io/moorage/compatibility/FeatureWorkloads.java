@@ -50,10 +50,12 @@ record FeatureWorkloads(ProcessCluster cluster, Path home) {
             var body = step.required("body").toString().replace("$STARTS", home + "/starts");
             cluster.send(step.required("method").asText(), step.required("path").asText(), body);
             if (step.has("await")) {
-                Await.until(() -> assertThat(cluster.get("/v2/deployments")).isEmpty());
+                ProcessCluster.AWAIT.untilAsserted(
+                        "no deployment is left",
+                        () -> assertThat(cluster.get("/v2/deployments")).isEmpty());
             }
         }
-        Await.until(() -> {
+        ProcessCluster.AWAIT.untilAsserted("all workloads have started", () -> {
             assertThat(starts()).containsExactlyInAnyOrderElementsOf(STARTS);
             assertThat(cluster.get("/v2/deployments?embed=moorage.progress").toString())
                     .contains("awaiting-promotion");

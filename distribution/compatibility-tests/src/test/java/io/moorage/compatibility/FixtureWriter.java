@@ -50,9 +50,11 @@ final class FixtureWriter {
             cluster.runInEachFramework("in-log");
             cluster.send("PUT", "/moorage/v1/quota/web", "{\"limits\": {\"cpus\": 1}}");
             cluster.backUp(home.resolve(StoredState.BACKUP));
-            Await.until(() -> assertThat(
-                            UsageFiles.read(home.resolve("master/usage")).toString())
-                    .contains("in-log"));
+            ProcessCluster.AWAIT.untilAsserted(
+                    "usage is recorded",
+                    () -> assertThat(UsageFiles.read(home.resolve("master/usage"))
+                                    .toString())
+                            .contains("in-log"));
         }
     }
 

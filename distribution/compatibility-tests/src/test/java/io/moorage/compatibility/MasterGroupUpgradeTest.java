@@ -70,7 +70,9 @@ class MasterGroupUpgradeTest {
             cluster.findLeader(last);
             assertTasksSurviveAndNewOnesStart(cluster, "upgraded", 6);
             load.verify();
-            Await.until(() -> assertThat(changeSettings(cluster, last)).contains("unknown-setting"));
+            ProcessCluster.AWAIT.untilAsserted(
+                    "the setting is rejected",
+                    () -> assertThat(changeSettings(cluster, last)).contains("unknown-setting"));
         }
     }
 
@@ -93,8 +95,11 @@ class MasterGroupUpgradeTest {
                 cluster.restartMember(CURRENT, joining, "--join", first);
             }
             for (var joining : masters.subList(1, 4)) {
-                Await.until(() ->
-                        assertThat(home.resolve(joining + ".log")).content().contains("moor masters add " + joining));
+                ProcessCluster.AWAIT.untilAsserted(
+                        "the master asks to be added",
+                        () -> assertThat(home.resolve(joining + ".log"))
+                                .content()
+                                .contains("moor masters add " + joining));
             }
             change(first, "add", masters.get(1) + "," + masters.get(2));
             cluster.findLeader(masters.get(2));

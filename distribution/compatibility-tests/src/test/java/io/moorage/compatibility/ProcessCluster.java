@@ -3,6 +3,8 @@ package io.moorage.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.Await;
+import io.moorage.testing.Poller;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
 
 /** Masters and an agent on loopback, each a process that can be replaced by one from another installation. */
 final class ProcessCluster implements AutoCloseable {
+    /** Waits through the restarts of an upgrade. */
+    static final Poller AWAIT = Await.atMost(Duration.ofMinutes(3)).retryingOn(IOException.class);
+
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 90) * 100);
 
@@ -76,7 +81,7 @@ final class ProcessCluster implements AutoCloseable {
 
     /** Waits until a master is ready, and sends further requests to its leader, which it returns. */
     String findLeader(String address) throws InterruptedException {
-        Await.until(() -> {
+        AWAIT.untilAsserted("a master leads", () -> {
             master = address;
             master = get("/moorage/v1/ready").path("leader").asText(address);
             assertThat(get("/moorage/v1/ready").has("leader")).isFalse();
@@ -91,7 +96,7 @@ final class ProcessCluster implements AutoCloseable {
     void restartMaster(Path installation) throws IOException, InterruptedException {
         stop("master");
         start(installation, "master", "--http", master);
-        Await.until(() -> get("/moorage/v1/ready"));
+        AWAIT.untilAsserted("the master is ready", () -> get("/moorage/v1/ready"));
         awaitAgent(processes.containsKey("agent"));
     }
 
@@ -139,7 +144,7 @@ final class ProcessCluster implements AutoCloseable {
                         .put("schedule", "R/2100-01-01T00:00:00Z/P1D")
                         .toString());
         send("PUT", "/scheduler/job/" + name, "");
-        Await.until(() -> {
+        AWAIT.untilAsserted("all tasks run", () -> {
             assertThat(pids()).hasSize(expected);
             assertThat(runningTasks()).filteredOn(id -> id.contains(name)).hasSize(3);
         });
@@ -226,10 +231,13 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     private void awaitAgent(boolean connected) throws InterruptedException {
-        Await.until(() -> assertThat(
-                        get("/moorage/v1/state").at("/agents/0/connected").asBoolean())
-                .as("The agent is connected; logs are in %s", home)
-                .isEqualTo(connected));
+        AWAIT.untilAsserted(
+                "the state of the agent changes",
+                () -> assertThat(get("/moorage/v1/state")
+                                .at("/agents/0/connected")
+                                .asBoolean())
+                        .as("The agent is connected; logs are in %s", home)
+                        .isEqualTo(connected));
     }
 
     private void start(Path installation, String role, String... options) throws IOException {

@@ -70,7 +70,9 @@ record StoredState(Path home, DecidedImage registry, Recovery journal, List<Stri
         var config = config(home).snapshotAfter(1, RegistryConfig.SNAPSHOT_BYTES);
         try (var registry = new RaftRegistry(config)) {
             replay(registry);
-            Await.until(() -> assertThat(config.dir()).isDirectoryRecursivelyContaining("glob:**/snapshot.*.md5"));
+            ProcessCluster.AWAIT.untilAsserted(
+                    "a snapshot is written",
+                    () -> assertThat(config.dir()).isDirectoryRecursivelyContaining("glob:**/snapshot.*.md5"));
         }
     }
 

@@ -53,8 +53,11 @@ class UpgradeTest {
             }
 
             cluster.send("DELETE", "/v2/apps/first", "");
-            Await.until(() ->
-                    assertThat(cluster.pids()).filteredOn(UpgradeTest::isAlive).hasSize(8));
+            ProcessCluster.AWAIT.untilAsserted(
+                    "all tasks are alive",
+                    () -> assertThat(cluster.pids())
+                            .filteredOn(UpgradeTest::isAlive)
+                            .hasSize(8));
         }
     }
 
@@ -88,14 +91,17 @@ class UpgradeTest {
             cluster.restartMaster(CURRENT);
             cluster.restartAgent(CURRENT);
 
-            Await.until(
+            ProcessCluster.AWAIT.untilAsserted(
+                    "all workloads are recovered",
                     () -> assertThat(Trees.losses("", before, features.views())).isEmpty());
             assertThat(features.starts()).containsExactlyInAnyOrderElementsOf(FeatureWorkloads.STARTS);
             cluster.send("POST", "/v2/apps/shop/licensed/restart", "");
             cluster.send("POST", "/v2/apps/shop/db/restart", "");
             Files.createFile(home.resolve("starts.go"));
-            Await.until(() -> assertThat(features.starts().stream().skip(FeatureWorkloads.STARTS.size()))
-                    .containsExactlyInAnyOrder("licensed hunter2 seat-1", "db 2", "ship built"));
+            ProcessCluster.AWAIT.untilAsserted(
+                    "the changed workloads have started",
+                    () -> assertThat(features.starts().stream().skip(FeatureWorkloads.STARTS.size()))
+                            .containsExactlyInAnyOrder("licensed hunter2 seat-1", "db 2", "ship built"));
         }
     }
 

@@ -31,7 +31,8 @@ final class WriteLoad implements AutoCloseable {
     /** Asserts that writes continue and that none was lost. */
     void verify() throws IOException, InterruptedException {
         int before = acknowledged.size();
-        Await.until(() -> assertThat(acknowledged).hasSizeGreaterThan(before + 5));
+        ProcessCluster.AWAIT.untilAsserted(
+                "more writes are acknowledged", () -> assertThat(acknowledged).hasSizeGreaterThan(before + 5));
         var expected = List.copyOf(acknowledged);
         assertThat(cluster.get("/v2/apps").findValuesAsText("id")).containsAll(expected);
         assertThat(errors).isEmpty();

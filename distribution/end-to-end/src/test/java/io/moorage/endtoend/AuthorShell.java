@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.endtoend.Tutorial.WriteFile;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ final class AuthorShell implements AutoCloseable {
                 Files.isDirectory(LAUNCHER.resolve("maven")),
                 "distribution/launcher is not packaged; './moor test' and 'mvn verify' do so.");
         home = Files.createTempDirectory("moor");
-        address = "127.0.0.1:" + OneMachine.freePort();
+        address = "127.0.0.1:" + Ports.free();
 
         // What Maven would download comes from the repository of the build that runs this.
         Files.writeString(Files.createDirectories(home.resolve(".m2")).resolve("settings.xml"), """
@@ -75,11 +76,7 @@ final class AuthorShell implements AutoCloseable {
     /** Repeats a read-only command until its output has these texts in this order. */
     void await(String command, String... texts) {
         var step = new Tutorial.Type(command, List.of(texts));
-        Patience.await(
-                Patience.USUAL,
-                step.toString(),
-                () -> typeAndSee(step),
-                () -> type(command).output());
+        Outages.AWAIT.reporting(() -> type(command).output()).untilPresent(step.toString(), () -> typeAndSee(step));
     }
 
     @Override

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.testing.Await;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,7 +98,7 @@ class BackupRestoreTest {
                 + Json.read(moor("restore --status -o json")).path("code").asText());
 
         // then
-        assertThat(newerTask.onExit()).succeedsWithin(Patience.USUAL);
+        assertThat(newerTask.onExit()).succeedsWithin(Await.TIMEOUT);
 
         // when
         var standby = addMaster("second");
@@ -369,11 +372,9 @@ class BackupRestoreTest {
     }
 
     private <T> T await(String what, Supplier<Optional<T>> check) {
-        return Patience.await(
-                Patience.LONG,
-                what,
-                check,
-                () -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")));
+        return Outages.AWAIT_LONG
+                .reporting(() -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")))
+                .untilPresent(what, check::get);
     }
 
     private String moor(String command) {

@@ -65,14 +65,14 @@ final class ClusterApi {
 
     /** Waits until a resource meets a condition, and returns it. */
     JsonNode await(String path, String condition, Predicate<JsonNode> holds) {
-        return Patience.await(
-                Patience.LONG,
-                path + ": " + condition,
-                () -> Optional.of(send("GET", path, ""))
-                        .filter(Response::ok)
-                        .map(response -> Json.read(response.body()))
-                        .filter(holds),
-                () -> send("GET", path, "").toString());
+        return Outages.AWAIT_LONG
+                .reporting(() -> send("GET", path, "").toString())
+                .untilPresent(
+                        path + ": " + condition,
+                        () -> Optional.of(send("GET", path, ""))
+                                .filter(Response::ok)
+                                .map(response -> Json.read(response.body()))
+                                .filter(holds));
     }
 
     /** Waits until an app has that many tasks, all healthy, and no deployment. Returns the tasks. */
@@ -88,15 +88,16 @@ final class ClusterApi {
 
     /** Waits until a master leads, and returns it. */
     TestHost leader() {
-        return Patience.await(
-                Patience.LONG,
-                "a master leads",
-                () -> cluster.masters().stream()
-                        .filter(master -> {
-                            var ready = send(master, "GET", "/moorage/v1/ready", "");
-                            return ready.ok() && !Json.read(ready.body()).has("leader");
-                        })
-                        .findFirst(),
-                () -> cluster.logs().toString());
+        return Outages.AWAIT_LONG
+                .reporting(() -> cluster.logs().toString())
+                .untilPresent(
+                        "a master leads",
+                        () -> cluster.masters().stream()
+                                .filter(master -> {
+                                    var ready = send(master, "GET", "/moorage/v1/ready", "");
+                                    return ready.ok()
+                                            && !Json.read(ready.body()).has("leader");
+                                })
+                                .findFirst());
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
 import io.moorage.trust.Authority;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
@@ -22,7 +24,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -202,11 +203,9 @@ class ClusterOfHostsTest {
     }
 
     private void awaitOutput(MoorProcess process, String words) {
-        Patience.await(
-                Patience.USUAL,
-                "'%s' is said".formatted(words),
-                () -> process.output().contains(words) ? Optional.of(words) : Optional.empty(),
-                () -> logs(process));
+        Outages.AWAIT
+                .reporting(() -> logs(process))
+                .until("'%s' is said".formatted(words), () -> process.output().contains(words));
     }
 
     /** A verb that asks the master, on its host, and ends. */

@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Keepers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

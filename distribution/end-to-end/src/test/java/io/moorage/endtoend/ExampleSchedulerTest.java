@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +41,7 @@ class ExampleSchedulerTest {
     @BeforeEach
     void install() throws IOException {
         home = Files.createTempDirectory("moor");
-        port = OneMachine.freePort();
+        port = Ports.free();
         client = new MasterClient(MasterAddress.parse("127.0.0.1:" + port, "the test"), "the test");
         var zips = Files.createDirectories(home.resolve("d/master/plugins"));
         try (var built = Files.list(Path.of("../../plugins/example-scheduler/target"))) {
@@ -81,7 +84,7 @@ class ExampleSchedulerTest {
                 "--master",
                 "127.0.0.1:" + port,
                 "--http",
-                "127.0.0.1:" + OneMachine.freePort(),
+                "127.0.0.1:" + Ports.free(),
                 "--resources",
                 "cpus:1;mem:256",
                 "--data",
@@ -157,7 +160,7 @@ class ExampleSchedulerTest {
                         .arguments()
                         .filter(arguments -> List.of(arguments).contains(WORD))
                         .isPresent())
-                .filter(handle -> OneMachine.worksBelow(home, handle))
+                .filter(handle -> Processes.worksBelow(home, handle))
                 .map(ProcessHandle::pid)
                 .collect(Collectors.toSet());
     }
@@ -167,8 +170,7 @@ class ExampleSchedulerTest {
     }
 
     private void await(String what, Condition condition) {
-        Patience.await(
-                Patience.USUAL, what, () -> condition.holds() ? Optional.of(true) : Optional.empty(), this::logs);
+        Outages.AWAIT.reporting(this::logs).until(what, condition::holds);
     }
 
     private String logs() {

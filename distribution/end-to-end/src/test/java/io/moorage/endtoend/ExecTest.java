@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
+import io.moorage.testing.Processes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -146,7 +149,7 @@ class ExecTest {
     }
 
     private static String address() throws IOException {
-        return "127.0.0.1:" + OneMachine.freePort();
+        return "127.0.0.1:" + Ports.free();
     }
 
     private static void startProcess(String name, String command, String http, String masters) throws IOException {
@@ -203,16 +206,14 @@ class ExecTest {
                 "sleep " + seconds + (running ? " runs" : " is gone"),
                 () -> running
                         == ProcessHandle.allProcesses()
-                                .filter(process -> OneMachine.worksBelow(home.resolve("a"), process))
+                                .filter(process -> Processes.worksBelow(home.resolve("a"), process))
                                 .anyMatch(process ->
                                         process.info().commandLine().orElse("").endsWith("/sleep " + seconds)));
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        Patience.await(
-                Patience.USUAL,
-                what,
-                () -> Optional.of(true).filter(met -> condition.getAsBoolean()),
-                () -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")));
+        Outages.AWAIT
+                .reporting(() -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")))
+                .until(what, condition::getAsBoolean);
     }
 }

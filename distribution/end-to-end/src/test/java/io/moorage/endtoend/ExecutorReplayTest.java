@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.endtoend.Recording.Exchange;
 import io.moorage.endtoend.ReplayedCluster.Kind;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,11 +97,7 @@ class ExecutorReplayTest {
                 "env > all; mv all %1$s; while [ -e %1$s ]; do sleep 0.1; done".formatted(environment));
 
         replay.run(steps(scheduler, 1, 2));
-        Patience.await(
-                Patience.USUAL,
-                "the executor runs",
-                () -> Optional.of(environment).filter(Files::exists),
-                () -> "");
+        Await.until("the executor runs", () -> Files.exists(environment));
         compareEnvironment(Files.readAllLines(environment));
         replay.run(steps(executor, 1, 7));
         replay.run(steps(scheduler, 3, 5));

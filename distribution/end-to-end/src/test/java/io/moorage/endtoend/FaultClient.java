@@ -76,25 +76,25 @@ final class FaultClient {
 
     /** Repeats a request while its outcome is unknown. A conflict means that an earlier attempt succeeded. */
     void create(int master, String path, JsonNode definition) {
-        var response = Patience.await(
-                Patience.LONG,
-                "POST " + path,
-                () -> Optional.of(send(master, "POST", path, definition.toString()))
-                        .filter(attempt -> attempt.status() != 0 && attempt.status() <= 500),
-                definition::toString);
+        var response = Outages.AWAIT_LONG
+                .reporting(definition::toString)
+                .untilPresent(
+                        "POST " + path,
+                        () -> Optional.of(send(master, "POST", path, definition.toString()))
+                                .filter(attempt -> attempt.status() != 0 && attempt.status() <= 500));
         assertThat(response.status()).as("POST %s: %s", path, response).isIn(200, 201, 204, 409);
     }
 
     /** Waits until one of the masters leads, and returns it. */
     int leader(List<Integer> masters) {
-        return Patience.await(
-                Patience.LONG,
-                "a master leads",
-                () -> masters.stream()
-                        .filter(master -> get(master, "/moorage/v1/ready")
-                                .filter(ready -> !ready.has("leader"))
-                                .isPresent())
-                        .findFirst(),
-                masters::toString);
+        return Outages.AWAIT_LONG
+                .reporting(masters::toString)
+                .untilPresent(
+                        "a master leads",
+                        () -> masters.stream()
+                                .filter(master -> get(master, "/moorage/v1/ready")
+                                        .filter(ready -> !ready.has("leader"))
+                                        .isPresent())
+                                .findFirst());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.testing.MoorProcess;
 import io.moorage.trust.Authority;
 import io.moorage.trust.ClusterSecret;
 import java.io.ByteArrayOutputStream;
@@ -120,12 +121,13 @@ final class FaultCluster {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        Patience.await(
-                Patience.LONG, what, () -> condition.getAsBoolean() ? Optional.of(what) : Optional.empty(), () -> "");
+        Outages.AWAIT_LONG.until(what, condition::getAsBoolean);
     }
 
     String awaitMoor(String command) {
-        return Patience.await(Patience.LONG, command, () -> Optional.of(moor(command)), () -> moor(command));
+        return Outages.AWAIT_LONG
+                .reporting(() -> moor(command))
+                .untilPresent(command, () -> Optional.of(moor(command)));
     }
 
     /** Runs a command against master 0 and returns its output. */

@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,28 +29,31 @@ class FetchedFilesTest {
                         .waitFor())
                 .isZero();
 
-        try (var machine = new OneMachine("--runtime", "process")) {
+        try (var cluster = LocalCluster.masterAndAgent("--runtime", "process")) {
             // when
-            machine.post("{\"id\":\"/tool\",\"cmd\":\"sh tool/serve.sh\",\"cpus\":0.1,\"mem\":16,\"uris\":[\"%s\"]}"
-                    .formatted(archive.toUri()));
-            var task = machine.running("tool", "").path("id").asText();
+            cluster.services()
+                    .create("{\"id\":\"/tool\",\"cmd\":\"sh tool/serve.sh\",\"cpus\":0.1,\"mem\":16,\"uris\":[\"%s\"]}"
+                            .formatted(archive.toUri()));
+            var task = cluster.services().awaitTask("tool", "").path("id").asText();
 
             // then
-            var stdout = machine.sandbox(task).resolve("stdout");
-            machine.await(
+            var stdout = cluster.sandbox(task).resolve("stdout");
+            cluster.awaitPresent(
                     "it says where it is from",
                     () -> Optional.of(stdout)
                             .filter(Files::exists)
                             .filter(file -> read(file).equals("from the archive\n")));
 
             // when
-            machine.post(
-                    "{\"id\":\"/none\",\"cmd\":\"true\",\"cpus\":0.1,\"mem\":16,\"fetch\":[{\"uri\":\"/no/such/file\"}]}");
+            cluster.services()
+                    .create(
+                            "{\"id\":\"/none\",\"cmd\":\"true\",\"cpus\":0.1,\"mem\":16,\"fetch\":[{\"uri\":\"/no/such/file\"}]}");
 
             // then
-            machine.await(
+            cluster.awaitPresent(
                     "it says what is missing",
-                    () -> Optional.of(machine.json("/v2/apps/none")
+                    () -> Optional.of(cluster.api()
+                                    .require("/v2/apps/none")
                                     .at("/app/lastTaskFailure/message")
                                     .asText())
                             .filter(message -> message.contains("failed to fetch '/no/such/file'")));

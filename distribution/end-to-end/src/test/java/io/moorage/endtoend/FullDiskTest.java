@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +57,7 @@ class FullDiskTest {
     @Test
     void shouldEndAndComeBackWithAllThatItConfirmed() throws Exception {
         // given
-        var address = "127.0.0.1:" + OneMachine.freePort();
+        var address = "127.0.0.1:" + Ports.free();
         master = new MoorProcess(home, "master", "master", "--http", address, "--data", disk.toString());
         var client = new MasterClient(MasterAddress.parse(address, "the test"), "the test");
         awaitService(client);
@@ -109,10 +111,10 @@ class FullDiskTest {
     }
 
     private void awaitService(MasterClient client) {
-        Patience.await(
-                Patience.USUAL,
-                "the service framework answers",
-                () -> client.get("/v2/apps").ok() ? Optional.of(true) : Optional.empty(),
-                master::output);
+        Outages.AWAIT
+                .reporting(master::output)
+                .until(
+                        "the service framework answers",
+                        () -> client.get("/v2/apps").ok());
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 

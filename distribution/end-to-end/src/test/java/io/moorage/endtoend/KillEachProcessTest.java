@@ -2,6 +2,8 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.LocalCluster;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,16 +22,16 @@ class KillEachProcessTest {
     /** Found again on a command line. */
     private static final String SLEEP = "86411.5";
 
-    private OneMachine machine;
+    private LocalCluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        machine = new OneMachine();
+        cluster = LocalCluster.masterAndAgent();
     }
 
     @AfterEach
     void end() throws Exception {
-        machine.close();
+        cluster.close();
     }
 
     @Test
@@ -38,17 +40,18 @@ class KillEachProcessTest {
     void shouldServeTheWebExampleAndReplaceItWhenItIsKilled() throws Exception {
         // given
         var app = Files.readString(Path.of("../../examples/web.json")).replace("\"instances\": 2", "\"instances\": 1");
-        machine.post(app);
-        var first = machine.running("web", "");
+        cluster.services().create(app);
+        var first = cluster.services().awaitTask("web", "");
         assertThat(page(first.path("ports").path(0).asInt())).contains("stdout");
 
         // when
-        machine.process(first.path("ports").path(0).asText()).destroyForcibly();
-        var second = machine.running("web", first.path("id").asText());
+        process(first.path("ports").path(0).asText()).destroyForcibly();
+        var second = cluster.services().awaitTask("web", first.path("id").asText());
 
         // then
         assertThat(page(second.path("ports").path(0).asInt())).contains("stdout");
-        assertThat(machine.lastFailure("web", first.path("id").asText())
+        assertThat(cluster.services()
+                        .awaitFailure("web", first.path("id").asText())
                         .path("state")
                         .asText())
                 .isEqualTo("TASK_FAILED");
@@ -59,36 +62,42 @@ class KillEachProcessTest {
     @Tag("faults")
     void shouldKeepTasksAndAppsWhenTheMasterIsKilled() throws Exception {
         // given
-        machine.post(sleeper());
-        var task = machine.running("sleeper", "").path("id").asText();
-        var pid = machine.process(SLEEP).pid();
+        cluster.services().create(sleeper());
+        var task = cluster.services().awaitTask("sleeper", "").path("id").asText();
+        var pid = process(SLEEP).pid();
 
         // when
-        machine.master.killHard();
-        machine.master.startAgain();
-        machine.await("all are there again", () -> machine.ready() ? Optional.of(true) : Optional.empty());
+        cluster.master().killHard();
+        cluster.master().startAgain();
+        cluster.await("all are there again", cluster::ready);
 
         // then
-        assertThat(machine.running("sleeper", "").path("id").asText()).isEqualTo(task);
-        assertThat(machine.process(SLEEP).pid()).isEqualTo(pid);
+        assertThat(cluster.services().awaitTask("sleeper", "").path("id").asText())
+                .isEqualTo(task);
+        assertThat(process(SLEEP).pid()).isEqualTo(pid);
     }
 
     @Test
     void shouldTellTheExitCodeOfATaskThatEndedWhileNoAgentRan() throws Exception {
         // given
-        machine.post(
-                "{\"id\":\"waiter\",\"cmd\":\"while [ ! -f go ]; do sleep 0.05; done; exit 7\",\"cpus\":0.1,\"mem\":16,\"backoffSeconds\":300}");
-        var task = machine.running("waiter", "").path("id").asText();
-        var sandbox = machine.sandbox(task);
+        cluster.services()
+                .create(
+                        "{\"id\":\"waiter\",\"cmd\":\"while [ ! -f go ]; do sleep 0.05; done; exit 7\",\"cpus\":0.1,\"mem\":16,\"backoffSeconds\":300}");
+        var task = cluster.services().awaitTask("waiter", "").path("id").asText();
+        var sandbox = cluster.sandbox(task);
 
         // when
-        machine.agent.killHard();
+        cluster.agent().killHard();
         Files.createFile(sandbox.resolve("go"));
-        machine.await("the task has ended", () -> alive(sandbox) ? Optional.empty() : Optional.of(true));
-        machine.agent.startAgain();
+        cluster.await("the task has ended", () -> !alive(sandbox));
+        cluster.agent().startAgain();
 
         // then
-        assertThat(machine.lastFailure("waiter", task).path("message").asText()).contains("exited with status 7");
+        assertThat(cluster.services()
+                        .awaitFailure("waiter", task)
+                        .path("message")
+                        .asText())
+                .contains("exited with status 7");
     }
 
     @Test
@@ -96,20 +105,25 @@ class KillEachProcessTest {
     @Tag("faults")
     void shouldTellTheSignalOfATaskThatEndedWhileNoAgentRan() throws Exception {
         // given
-        machine.post(sleeper());
-        var task = machine.running("sleeper", "").path("id").asText();
+        cluster.services().create(sleeper());
+        var task = cluster.services().awaitTask("sleeper", "").path("id").asText();
 
         // when
-        machine.agent.killHard();
-        machine.process(SLEEP).destroyForcibly();
-        machine.await(
-                "the task has ended", () -> machine.find(SLEEP).isPresent() ? Optional.empty() : Optional.of(true));
-        machine.agent.startAgain();
+        cluster.agent().killHard();
+        process(SLEEP).destroyForcibly();
+        cluster.await(
+                "the task has ended",
+                () -> Processes.find(cluster.agentData(), SLEEP).isEmpty());
+        cluster.agent().startAgain();
 
         // then
-        assertThat(machine.lastFailure("sleeper", task).path("message").asText())
+        assertThat(cluster.services()
+                        .awaitFailure("sleeper", task)
+                        .path("message")
+                        .asText())
                 .contains("Killed");
-        assertThat(machine.running("sleeper", task).path("id").asText()).isNotEqualTo(task);
+        assertThat(cluster.services().awaitTask("sleeper", task).path("id").asText())
+                .isNotEqualTo(task);
     }
 
     @Test
@@ -117,18 +131,19 @@ class KillEachProcessTest {
     @Tag("faults")
     void shouldKeepTasksWhenTheAgentIsKilled() throws Exception {
         // given
-        machine.post(sleeper());
-        var task = machine.running("sleeper", "").path("id").asText();
-        var pid = machine.process(SLEEP).pid();
+        cluster.services().create(sleeper());
+        var task = cluster.services().awaitTask("sleeper", "").path("id").asText();
+        var pid = process(SLEEP).pid();
 
         // when
-        machine.agent.killHard();
-        machine.agent.startAgain();
-        machine.await("the agent is back", () -> machine.ready() ? Optional.of(true) : Optional.empty());
+        cluster.agent().killHard();
+        cluster.agent().startAgain();
+        cluster.await("the agent is back", cluster::ready);
 
         // then
-        assertThat(machine.running("sleeper", "").path("id").asText()).isEqualTo(task);
-        assertThat(machine.process(SLEEP).pid()).isEqualTo(pid);
+        assertThat(cluster.services().awaitTask("sleeper", "").path("id").asText())
+                .isEqualTo(task);
+        assertThat(process(SLEEP).pid()).isEqualTo(pid);
     }
 
     @Test
@@ -136,34 +151,39 @@ class KillEachProcessTest {
     @Tag("faults")
     void shouldKeepTasksWhenTheKeeperIsKilled() throws Exception {
         // given
-        machine.post(sleeper());
-        var task = machine.running("sleeper", "").path("id").asText();
-        var pid = machine.process(SLEEP).pid();
-        long keeper = machine.keeperPid();
+        cluster.services().create(sleeper());
+        var task = cluster.services().awaitTask("sleeper", "").path("id").asText();
+        var pid = process(SLEEP).pid();
+        long keeper = keeperPid();
 
         // when
         ProcessHandle.of(keeper).orElseThrow().destroyForcibly();
-        machine.await("another keeper is there", () -> keeperOtherThan(keeper));
+        cluster.awaitPresent("another keeper is there", () -> keeperOtherThan(keeper));
 
         // then it is the same task, and when it ends nobody claims to know how
-        assertThat(machine.running("sleeper", "").path("id").asText()).isEqualTo(task);
-        assertThat(machine.process(SLEEP).pid()).isEqualTo(pid);
-        machine.process(SLEEP).destroyForcibly();
-        assertThat(machine.running("sleeper", task).path("id").asText()).isNotEqualTo(task);
-        assertThat(machine.lastFailure("sleeper", task).path("message").asText())
+        assertThat(cluster.services().awaitTask("sleeper", "").path("id").asText())
+                .isEqualTo(task);
+        assertThat(process(SLEEP).pid()).isEqualTo(pid);
+        process(SLEEP).destroyForcibly();
+        assertThat(cluster.services().awaitTask("sleeper", task).path("id").asText())
+                .isNotEqualTo(task);
+        assertThat(cluster.services()
+                        .awaitFailure("sleeper", task)
+                        .path("message")
+                        .asText())
                 .startsWith("The exit status of the command is unknown");
     }
 
     private Optional<Long> keeperOtherThan(long pid) {
         try {
-            return Optional.of(machine.keeperPid()).filter(now -> now != pid);
+            return Optional.of(keeperPid()).filter(now -> now != pid);
         } catch (IOException | NumberFormatException notWritten) {
             return Optional.empty();
         }
     }
 
     private static boolean alive(Path sandbox) {
-        return ProcessHandle.allProcesses().anyMatch(handle -> OneMachine.worksBelow(sandbox, handle));
+        return ProcessHandle.allProcesses().anyMatch(handle -> Processes.worksBelow(sandbox, handle));
     }
 
     private static String sleeper() {
@@ -171,12 +191,21 @@ class KillEachProcessTest {
     }
 
     private String page(int port) {
-        return machine.await("the page is served", () -> {
+        return cluster.awaitPresent("the page is served", () -> {
             try (var in = URI.create("http://127.0.0.1:" + port + "/").toURL().openStream()) {
                 return Optional.of(new String(in.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8));
             } catch (IOException notYet) {
                 return Optional.empty();
             }
         });
+    }
+
+    private ProcessHandle process(String argument) {
+        return cluster.awaitPresent("a process of " + argument, () -> Processes.find(cluster.agentData(), argument));
+    }
+
+    private long keeperPid() throws IOException {
+        return Long.parseLong(Files.readString(cluster.agentData().resolve("keeper/keeper.pid"))
+                .strip());
     }
 }

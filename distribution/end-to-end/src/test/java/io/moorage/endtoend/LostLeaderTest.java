@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -158,34 +160,30 @@ class LostLeaderTest {
 
     /** The one that says of itself that it leads. */
     private String leader(List<String> among) {
-        return Patience.await(
-                Patience.USUAL,
-                "one of %s leads".formatted(among),
-                () -> among.stream()
-                        .filter(address -> {
-                            var ready = client(address).get("/moorage/v1/ready");
-                            return ready.ok() && !ready.json().has("leader");
-                        })
-                        .findFirst(),
-                this::logs);
+        return Outages.AWAIT
+                .reporting(this::logs)
+                .untilPresent(
+                        "one of %s leads".formatted(among),
+                        () -> among.stream()
+                                .filter(address -> {
+                                    var ready = client(address).get("/moorage/v1/ready");
+                                    return ready.ok() && !ready.json().has("leader");
+                                })
+                                .findFirst());
     }
 
     /** The app's tasks, once so many run. */
     private JsonNode running(String master, int instances) {
-        return Patience.await(
-                Patience.USUAL,
-                "%d run".formatted(instances),
-                () -> {
-                    var tasks = json(master, APP + "/tasks").path("tasks");
-                    return Optional.of(tasks)
-                            .filter(all -> all.size() == instances
-                                    && all.findValuesAsText("state").stream().allMatch("TASK_RUNNING"::equals));
-                },
-                this::logs);
+        return Outages.AWAIT.reporting(this::logs).untilPresent("%d run".formatted(instances), () -> {
+            var tasks = json(master, APP + "/tasks").path("tasks");
+            return Optional.of(tasks)
+                    .filter(all -> all.size() == instances
+                            && all.findValuesAsText("state").stream().allMatch("TASK_RUNNING"::equals));
+        });
     }
 
     private void await(String what, Supplier<Boolean> look) {
-        Patience.await(Patience.USUAL, what, () -> Optional.of(look.get()).filter(Boolean::booleanValue), this::logs);
+        Outages.AWAIT.reporting(this::logs).until(what, look::get);
     }
 
     private static MasterClient client(String master) {

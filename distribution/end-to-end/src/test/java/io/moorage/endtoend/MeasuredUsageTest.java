@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
+import io.moorage.testing.MoorProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,38 +40,41 @@ class MeasuredUsageTest {
 
     @Test
     void shouldReportKnownUseAndKeepItThroughACrash() throws Exception {
-        try (var machine = new OneMachine("--runtime", "process", "--resources", "cpus:4;mem:4096")) {
+        try (var cluster = LocalCluster.masterAndAgent("--runtime", "process", "--resources", "cpus:4;mem:4096")) {
             // given
             var start = Instant.now();
-            machine.post(Json.object()
-                    .put("id", "/shop/burner")
-                    .put("cmd", BURNER)
-                    .put("instances", 2)
-                    .put("cpus", 1)
-                    .put("mem", 512)
-                    .toString());
-            machine.post(Json.object()
-                    .put("id", "/brief")
-                    .put("cmd", "sleep 1; exit 1")
-                    .put("cpus", 0.5)
-                    .put("backoffSeconds", 300)
-                    .toString());
-            machine.await(
+            cluster.services()
+                    .create(Json.object()
+                            .put("id", "/shop/burner")
+                            .put("cmd", BURNER)
+                            .put("instances", 2)
+                            .put("cpus", 1)
+                            .put("mem", 512)
+                            .toString());
+            cluster.services()
+                    .create(Json.object()
+                            .put("id", "/brief")
+                            .put("cmd", "sleep 1; exit 1")
+                            .put("cpus", 0.5)
+                            .put("backoffSeconds", 300)
+                            .toString());
+            cluster.awaitPresent(
                     "a size is suggested",
-                    () -> Optional.ofNullable(machine.json("/moorage/v1/usage/oversized")
+                    () -> Optional.ofNullable(cluster.api()
+                            .require("/moorage/v1/usage/oversized")
                             .path("items")
                             .get(0)));
 
             // then
-            var current = Json.read(moor(machine, "top", "workloads", "--json")).at("/items/0");
+            var current = Json.read(moor(cluster, "top", "workloads", "--json")).at("/items/0");
             assertThat(current.at("/used/cpus").asDouble()).isCloseTo(0.2, withinPercentage(25));
             assertThat(current.at("/used/mem").asDouble()).isBetween(200.0, 230.0);
-            assertThat(moor(machine, "top", "agents")).containsPattern(" 2\\.00 +4\\.00 +2\\d\\d +1024 +4096");
-            assertThat(moor(machine, "usage", "oversized"))
+            assertThat(moor(cluster, "top", "agents")).containsPattern(" 2\\.00 +4\\.00 +2\\d\\d +1024 +4096");
+            assertThat(moor(cluster, "usage", "oversized"))
                     .containsPattern("/shop/burner .* 1\\.00 +0\\.1\\d +0\\.(15|20) +512 +1\\d\\d +160 ");
-            assertThat(moor(machine, "usage", "roles", "--prices", "cpus=1,currency=EUR"))
+            assertThat(moor(cluster, "usage", "roles", "--prices", "cpus=1,currency=EUR"))
                     .contains("COST EUR", "TOTAL");
-            var report = Json.read(moor(machine, "usage", "--json"));
+            var report = Json.read(moor(cluster, "usage", "--json"));
             var burner = report.at("/items/0");
             assertThat(burner.at("/used/cpus").asDouble()
                             / burner.at("/measured/cpus").asDouble())
@@ -80,20 +85,20 @@ class MeasuredUsageTest {
 
             // when
             var until = report.path("to").asText();
-            var csv = moor(machine, "usage", "--csv", "--until", until);
-            machine.master.killHard();
-            machine.master.startAgain();
-            var later = machine.await(
+            var csv = moor(cluster, "usage", "--csv", "--until", until);
+            cluster.master().killHard();
+            cluster.master().startAgain();
+            var later = cluster.awaitPresent(
                     "recording resumes",
-                    () -> Optional.of(machine)
-                            .filter(OneMachine::ready)
-                            .map(ready -> ready.json("/moorage/v1/usage/report?workload=/shop/burner"))
+                    () -> Optional.of(cluster)
+                            .filter(LocalCluster::ready)
+                            .map(ready -> ready.api().require("/moorage/v1/usage/report?workload=/shop/burner"))
                             .filter(found -> found.path("unrecordedSeconds").asDouble() > 0
                                     && found.at("/totals/taskHours").asDouble()
                                             > burner.path("taskHours").asDouble()));
 
             // then
-            assertThat(moor(machine, "usage", "--csv", "--until", until))
+            assertThat(moor(cluster, "usage", "--csv", "--until", until))
                     .isEqualTo(csv)
                     .hasLineCount(3);
             double elapsed =
@@ -105,9 +110,9 @@ class MeasuredUsageTest {
         }
     }
 
-    private String moor(OneMachine machine, String... arguments) throws Exception {
+    private String moor(LocalCluster cluster, String... arguments) throws Exception {
         var line = new ArrayList<>(List.of(arguments));
-        line.add("--master=" + machine.client.address());
+        line.add("--master=" + cluster.address());
         var command = new MoorProcess(Files.createTempDirectory(home, "command"), "moor", line.toArray(String[]::new));
         assertThat(command.exitCode()).as(command::output).isZero();
         return command.output();

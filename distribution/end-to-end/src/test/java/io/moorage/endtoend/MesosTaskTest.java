@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.LocalCluster;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Schema;
 import java.io.IOException;
@@ -38,12 +39,9 @@ class MesosTaskTest {
     @Test
     void shouldRunAsItsUserBeCheckedAndEndInTimeThoughItsAgentIsKilled() throws Exception {
         assumeThat(ProcessHandle.current().info().user()).contains("root");
-        try (var machine = new OneMachine("--runtime", "process")) {
+        try (var cluster = LocalCluster.masterAndAgent("--runtime", "process")) {
             // given
-            var calls = URI.create("http://%s:%d/api/v1/scheduler"
-                    .formatted(
-                            machine.client.address().host(),
-                            machine.client.address().port()));
+            var calls = URI.create(cluster.url() + "/api/v1/scheduler");
             var subscribed = http.send(request(calls, SUBSCRIBE, ""), HttpResponse.BodyHandlers.ofInputStream());
             var stream = stream(subscribed);
             var framework = new Caller(
@@ -60,9 +58,9 @@ class MesosTaskTest {
             framework.acknowledge(running);
             var checked = status(stream, "TASK_RUNNING", "REASON_TASK_CHECK_STATUS_UPDATED");
             framework.acknowledge(checked);
-            var stdout = machine.sandbox("limited").resolve("stdout");
-            machine.agent.killHard();
-            machine.agent.startAgain();
+            var stdout = cluster.sandbox("limited").resolve("stdout");
+            cluster.agent().killHard();
+            cluster.agent().startAgain();
             var failed = status(stream, "TASK_FAILED", "REASON_MAX_COMPLETION_TIME_REACHED");
             framework.acknowledge(failed);
 
@@ -79,7 +77,7 @@ class MesosTaskTest {
 
             // when
             var agentId = offer.path("agent_id");
-            machine.agent.signal("USR1");
+            cluster.agent().signal("USR1");
 
             // then
             assertThat(first(stream, "FAILURE").at("/failure/agent_id")).isEqualTo(agentId);

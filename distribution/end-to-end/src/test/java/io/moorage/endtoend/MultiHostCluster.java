@@ -2,6 +2,8 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endtoend.Recording.Exchange;
+import io.moorage.testing.LocalCluster;
+import io.moorage.testing.Processes;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Schema;
 import java.io.ByteArrayOutputStream;
@@ -49,14 +51,14 @@ class NestedContainersTest {
     /** This run's IDs by the recorded ones. */
     private final Map<String, String> ids = new HashMap<>();
 
-    private OneMachine machine;
+    private LocalCluster cluster;
     private ReplayedStream scheduler;
     private String agent;
     private JsonNode plain;
 
     @BeforeAll
     void launchTheRecordedGroup() throws Exception {
-        machine = new OneMachine("--runtime", "process");
+        cluster = LocalCluster.masterAndAgent("--runtime", "process");
         var subscribed = send(1);
         scheduler = new ReplayedStream(
                 subscribed.body(), Encoding.JSON, Schema.mesosV1().message("scheduler.Event"), again -> {});
@@ -97,11 +99,11 @@ class NestedContainersTest {
 
     @AfterAll
     void stop() throws Exception {
-        try (var running = machine) {
+        try (var running = cluster) {
             send(28);
             running.await(
                     "the executor exits",
-                    () -> Optional.of(true).filter(done -> running.find("600").isEmpty()));
+                    () -> Processes.find(running.agentData(), "600").isEmpty());
         } finally {
             http.shutdownNow();
         }
@@ -213,12 +215,7 @@ class NestedContainersTest {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         var context = new Surroundings(
-                out,
-                out,
-                Map.of("MOOR_MASTER", machine.client.address().url()),
-                Path.of("target"),
-                InstantSource.system(),
-                List.of());
+                out, out, Map.of("MOOR_MASTER", cluster.url()), Path.of("target"), InstantSource.system(), List.of());
         int code = Moor.run(context, "exec", task, "--", "sh", "-c", script);
         assertThat(code).as(bytes.toString(StandardCharsets.UTF_8)).isZero();
         return bytes.toString(StandardCharsets.UTF_8);
@@ -298,8 +295,7 @@ class NestedContainersTest {
     }
 
     private HttpResponse<InputStream> request(Exchange exchange, String body) throws Exception {
-        var host =
-                exchange.path().endsWith("scheduler") ? machine.client.address().url() : agent;
+        var host = exchange.path().endsWith("scheduler") ? cluster.url() : agent;
         var request = HttpRequest.newBuilder(URI.create(host + exchange.path()))
                 .POST(HttpRequest.BodyPublishers.ofString(translate(body)));
         exchange.request().headers().forEach((name, value) -> {

@@ -263,7 +263,7 @@ final class OneNetwork {
     }
 
     <T> T await(String what, Supplier<Optional<T>> look) {
-        return Patience.await(Patience.USUAL, what, look, this::logs);
+        return Outages.AWAIT.reporting(this::logs).untilPresent(what, look::get);
     }
 
     private String logs() {

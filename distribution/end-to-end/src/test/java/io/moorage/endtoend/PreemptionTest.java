@@ -16,6 +16,8 @@ import io.moorage.master.Eventually;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;

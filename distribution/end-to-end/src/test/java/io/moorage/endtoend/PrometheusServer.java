@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,7 @@ final class PrometheusServer {
 
     /** Starts with the {@code prometheus.yml} in the directory. */
     PrometheusServer(Path directory) throws IOException {
-        var address = "127.0.0.1:" + OneMachine.freePort();
+        var address = "127.0.0.1:" + Ports.free();
         http = new MasterClient(MasterAddress.parse(address, "the test"), "the test");
         process = new MoorProcess(
                 directory,
@@ -51,11 +53,11 @@ final class PrometheusServer {
 
     /** Waits until the query has a result, and returns the labels of its first series. */
     JsonNode await(String expression) {
-        return Patience.await(
-                Patience.USUAL,
-                expression,
-                () -> Optional.ofNullable(query(expression).get(0)).map(series -> series.path("metric")),
-                () -> http.get("/api/v1/targets") + "\n" + process.output());
+        return Outages.AWAIT
+                .reporting(() -> http.get("/api/v1/targets") + "\n" + process.output())
+                .untilPresent(
+                        expression,
+                        () -> Optional.ofNullable(query(expression).get(0)).map(series -> series.path("metric")));
     }
 
     void stop() throws InterruptedException {

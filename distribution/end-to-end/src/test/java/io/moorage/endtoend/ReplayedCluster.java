@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -44,7 +47,7 @@ final class ReplayedCluster implements AutoCloseable {
     private static final String SILENCED_MAX = "60secs";
 
     private final Path home;
-    private final String address = "127.0.0.1:" + OneMachine.freePort();
+    private final String address = "127.0.0.1:" + Ports.free();
     private MoorProcess master;
     private final Map<Kind, Agent> agents = new EnumMap<>(Kind.class);
     /** Replaced before the next scenario, because every recording starts with new agents. */
@@ -100,14 +103,12 @@ final class ReplayedCluster implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
         }
         await("the agents are free", () -> kinds.stream().allMatch(kind -> free(slave(kind))));
     }
 
     private Agent start(Kind kind) throws IOException {
-        int port = OneMachine.freePort();
+        int port = Ports.free();
         var name = "agent" + agentsStarted++;
         var process = process(
                 name,
@@ -163,11 +164,7 @@ final class ReplayedCluster implements AutoCloseable {
 
     /** kill -9 of the agent; it is unreachable then, and its tasks run on. */
     void loseAgent(Kind kind) {
-        try {
-            agents.get(kind).process().killHard();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        agents.get(kind).process().killHard();
         await("the agent is unreachable", () -> slave(kind).isMissingNode());
     }
 
@@ -189,8 +186,6 @@ final class ReplayedCluster implements AutoCloseable {
             agents.get(kind).process().startAgain();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
         }
         await("the agent has reregistered", () -> slave(kind).has("reregistered_time"));
     }
@@ -228,7 +223,7 @@ final class ReplayedCluster implements AutoCloseable {
     }
 
     private void await(String what, BooleanSupplier seen) {
-        Patience.await(Patience.USUAL, what, () -> Optional.of(true).filter(done -> seen.getAsBoolean()), this::logs);
+        Outages.AWAIT.reporting(this::logs).until(what, seen::getAsBoolean);
     }
 
     private String logs() {
@@ -253,8 +248,6 @@ final class ReplayedCluster implements AutoCloseable {
             Keepers.endBelow(home);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
         }
     }
 }

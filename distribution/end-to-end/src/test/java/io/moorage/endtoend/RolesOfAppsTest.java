@@ -3,7 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.testing.LocalCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,47 +15,45 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("full")
 @Tag("scenarios")
 class RolesOfAppsTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private static String app(String id, int instances, String more) {
         return "{\"id\":\"/%s\",\"cmd\":\"exec sleep 600\",\"cpus\":1,\"mem\":32,\"instances\":%d%s}"
                 .formatted(id, instances, more);
     }
 
-    private static Optional<JsonNode> running(OneMachine machine, String app, int count) {
-        return Optional.of(machine.json("/v2/apps/" + app).path("app"))
+    private static Optional<JsonNode> running(LocalCluster cluster, String app, int count) {
+        return Optional.of(cluster.api().require("/v2/apps/" + app).path("app"))
                 .filter(shown -> shown.path("tasksRunning").asInt() == count);
     }
 
     @Test
     void shouldLiveFromWhatIsReservedForItsRoleAndStayWithinItsQuota() throws Exception {
-        try (var machine = new OneMachine(
+        try (var cluster = LocalCluster.masterAndAgent(
                 "--runtime", "process", "--resources", "cpus:2;cpus(web):1;mem:512;ports:[31000-31099]")) {
             // given
             var quota = "{\"limits\": {\"cpus\": 2}}";
-            assertThat(machine.client
-                            .put("/moorage/v1/quota/web", JSON.readTree(quota))
-                            .ok())
-                    .isTrue();
+            cluster.api().put("/moorage/v1/quota/web", quota);
 
             // when
-            machine.post(app("web", 3, ",\"role\":\"web\""));
-            machine.await("two of three instances run", () -> running(machine, "web", 2));
+            cluster.services().create(app("web", 3, ",\"role\":\"web\""));
+            cluster.awaitPresent("two of three instances run", () -> running(cluster, "web", 2));
 
             // then
-            assertThat(machine.json("/moorage/v1/quota/web")
+            assertThat(cluster.api()
+                            .require("/moorage/v1/quota/web")
                             .at("/consumed/cpus")
                             .asDouble())
                     .isEqualTo(2);
-            var framework = machine.json("/v2/info").path("frameworkId").asText();
-            var why = machine.json("/moorage/v1/explain/frameworks/%s?role=web&cpus=1&mem=32".formatted(framework));
+            var framework =
+                    cluster.api().require("/v2/info").path("frameworkId").asText();
+            var why = cluster.api()
+                    .require("/moorage/v1/explain/frameworks/%s?role=web&cpus=1&mem=32".formatted(framework));
             assertThat(why.at("/claimants/0/refusals/0/rule").asText())
                     .as(why.toString())
                     .isEqualTo("quota-limit");
 
             // and
-            machine.post(app("other", 2, ""));
-            machine.await("one has room beside them", () -> running(machine, "other", 1));
+            cluster.services().create(app("other", 2, ""));
+            cluster.awaitPresent("one has room beside them", () -> running(cluster, "other", 1));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,7 @@ class ShopExampleTest {
     private final AuthorShell shell;
 
     ShopExampleTest() throws IOException {
-        dnsPort = OneMachine.freePort();
+        dnsPort = Ports.free();
         shell = new AuthorShell("shop");
     }
 

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,30 +24,36 @@ class TaskDiskTest {
 
     @Test
     void shouldTrimOutputAndEnforceTheQuota() throws Exception {
-        try (var machine = new OneMachine(
+        try (var cluster = LocalCluster.masterAndAgent(
                 "--runtime=process",
                 "--task-log-max=1MB",
                 "--enforce_container_disk_quota",
                 "--container_disk_watch_interval=1secs")) {
             // when
-            start(machine, "talker", "seq 3000000; exec sleep 600");
-            var talker = machine.running("talker", "").path("id").asText();
-            start(machine, "writer", WRITE_DATA);
+            start(cluster, "talker", "seq 3000000; exec sleep 600");
+            var talker = cluster.services().awaitTask("talker", "").path("id").asText();
+            start(cluster, "writer", WRITE_DATA);
 
             // then
-            awaitFailure(machine, "writer", "Disk limit exceeded");
+            awaitFailure(cluster, "writer", "Disk limit exceeded");
             var file = "/moorage/v1/tasks/%s/%s/file?path=stdout"
-                    .formatted(machine.json("/v2/info").path("frameworkId").asText(), talker);
-            var kept = machine.await(
+                    .formatted(
+                            cluster.api()
+                                    .require("/v2/info")
+                                    .path("frameworkId")
+                                    .asText(),
+                            talker);
+            var client = new MasterClient(MasterAddress.parse(cluster.address(), "the test"), "the test");
+            var kept = Outages.AWAIT.untilPresent(
                     "the output is trimmed",
-                    () -> Optional.of(machine.client.filePart(file, 0, "", ""))
-                            .filter(part -> part.offset() > 21_700_000));
+                    () -> Optional.of(client.filePart(file, 0, "", "")).filter(part -> part.offset() > 21_700_000));
             assertThat(kept.size() - kept.offset()).isGreaterThanOrEqualTo(1 << 20);
-            try (var followed = machine.client.bytes(file + "&follow", "", "")) {
+            try (var followed = client.bytes(file + "&follow", "", "")) {
                 assertThat(new String(followed.readNBytes(57), UTF_8))
                         .matches("\\[moorage: %d bytes of output were trimmed]\n\\d{7}\n".formatted(kept.offset()));
             }
-            assertThat(machine.running("talker", "").path("id").asText()).isEqualTo(talker);
+            assertThat(cluster.services().awaitTask("talker", "").path("id").asText())
+                    .isEqualTo(talker);
         }
     }
 
@@ -51,37 +61,36 @@ class TaskDiskTest {
     @Tag("root")
     void shouldSurviveAFullDiskWithoutFlags(@TempDir Path disk) throws Exception {
         assumeTrue(shell(disk, "mount -t tmpfs -o size=100m tmpfs \"$PWD\"") == 0, "Mounting requires root.");
-        try (var machine = new OneMachine(Optional.of(disk), "--runtime=process", "--resources=disk:80")) {
+        try (var cluster = new LocalCluster("marathon-like")
+                .agentOn(disk)
+                .startMasterAndAgent("--runtime=process", "--resources=disk:80")) {
             // when a task prints three times the size of the disk
             start(
-                    machine,
+                    cluster,
                     "talker",
                     "for i in $(seq 60); do yes | head -c 5000000; sleep .05; done; touch printed; exec sleep 600");
-            var talker = machine.running("talker", "").path("id").asText();
-            var sandbox = machine.sandbox(talker);
-            machine.await(
-                    "it has printed",
-                    () -> Optional.of(sandbox.resolve("printed")).filter(Files::exists));
+            var talker = cluster.services().awaitTask("talker", "").path("id").asText();
+            var sandbox = cluster.sandbox(talker);
+            cluster.await("it has printed", () -> Files.exists(sandbox.resolve("printed")));
 
             // then
             assertThat(Files.size(sandbox.resolve("stdout"))).isGreaterThan(200_000_000);
 
             // when another task fills the disk while the agent is down
-            start(machine, "writer", "until [ -e go ]; do sleep .1; done; while :; do cat /dev/zero >> data; done");
-            var writer =
-                    machine.sandbox(machine.running("writer", "").path("id").asText());
-            machine.agent.killHard();
+            start(cluster, "writer", "until [ -e go ]; do sleep .1; done; while :; do cat /dev/zero >> data; done");
+            var writer = cluster.sandbox(
+                    cluster.services().awaitTask("writer", "").path("id").asText());
+            cluster.agent().killHard();
             Files.createFile(writer.resolve("go"));
-            machine.await(
-                    "the disk is full",
-                    () -> Optional.of(disk.toFile().getUsableSpace()).filter(free -> free == 0));
-            machine.agent.startAgain();
+            cluster.await("the disk is full", () -> disk.toFile().getUsableSpace() == 0);
+            cluster.agent().startAgain();
 
             // then
-            awaitFailure(machine, "writer", "Evicted");
-            machine.await("its sandbox is deleted", () -> Optional.of(writer).filter(Files::notExists));
-            assertThat(machine.running("talker", "").path("id").asText()).isEqualTo(talker);
-            assertThat(machine.agent.alive()).isTrue();
+            awaitFailure(cluster, "writer", "Evicted");
+            cluster.await("its sandbox is deleted", () -> Files.notExists(writer));
+            assertThat(cluster.services().awaitTask("talker", "").path("id").asText())
+                    .isEqualTo(talker);
+            assertThat(cluster.agent().alive()).isTrue();
         } finally {
             Keepers.endBelow(disk);
             assertThat(shell(disk, "umount -l \"$PWD\"")).isZero();
@@ -93,38 +102,40 @@ class TaskDiskTest {
     void shouldTreatFewInodesAsDiskPressure(@TempDir Path disk, @TempDir Path counter) throws Exception {
         assumeTrue(
                 shell(disk, "mount -t tmpfs -o size=2g,nr_inodes=200 tmpfs \"$PWD\"") == 0, "Mounting requires root.");
-        try (var machine = new OneMachine(Optional.of(disk), "--runtime=process")) {
+        try (var cluster = new LocalCluster("marathon-like").agentOn(disk).startMasterAndAgent("--runtime=process")) {
             // when short tasks need several times the inodes of the disk
             var runs = counter.resolve("runs").toFile();
-            machine.post("""
+            cluster.services().create("""
                     {"id": "many", "cmd": "echo >>%s", "instances": 8, "cpus": 0.1, "mem": 32,
                      "backoffSeconds": 0, "backoffFactor": 1}
                     """.formatted(runs));
 
             // then
-            machine.await("100 have run", () -> Optional.of(runs.length()).filter(count -> count >= 100));
-            assertThat(machine.json("/v2/apps/many").toString()).doesNotContain("No space left");
-            assertThat(machine.client.delete("/v2/apps/many?force=true").ok()).isTrue();
+            cluster.await("100 have run", () -> runs.length() >= 100);
+            assertThat(cluster.api().require("/v2/apps/many").toString()).doesNotContain("No space left");
+            cluster.api().delete("/v2/apps/many?force=true");
 
             // when one task keeps creating files
-            start(machine, "creator", "while :; do i=$((i+1)); true >f$i || sleep 1; done");
+            start(cluster, "creator", "while :; do i=$((i+1)); true >f$i || sleep 1; done");
 
             // then
-            awaitFailure(machine, "creator", "few free inodes");
+            awaitFailure(cluster, "creator", "few free inodes");
         } finally {
             Keepers.endBelow(disk);
             assertThat(shell(disk, "umount -l \"$PWD\"")).isZero();
         }
     }
 
-    private static void start(OneMachine machine, String app, String command) throws IOException {
-        machine.post("{\"id\":\"%s\",\"cmd\":\"%s\",\"cpus\":0.1,\"mem\":256,\"disk\":10}".formatted(app, command));
+    private static void start(LocalCluster cluster, String app, String command) throws IOException {
+        cluster.services()
+                .create("{\"id\":\"%s\",\"cmd\":\"%s\",\"cpus\":0.1,\"mem\":256,\"disk\":10}".formatted(app, command));
     }
 
-    private static void awaitFailure(OneMachine machine, String app, String cause) {
-        machine.await(
+    private static void awaitFailure(LocalCluster cluster, String app, String cause) {
+        cluster.awaitPresent(
                 cause,
-                () -> Optional.of(machine.json("/v2/apps/" + app)
+                () -> Optional.of(cluster.api()
+                                .require("/v2/apps/" + app)
                                 .at("/app/lastTaskFailure/message")
                                 .asText())
                         .filter(message -> message.contains(cause)));

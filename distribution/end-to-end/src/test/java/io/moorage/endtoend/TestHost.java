@@ -2,6 +2,7 @@ package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A shell on one host of a {@link MultiHostCluster}: a network namespace, a home directory, and moor on the path. */
@@ -35,12 +35,10 @@ record TestHost(String name, String address, Path namespace, Path home, Map<Stri
 
     /** Repeats a read-only script until its output contains all the texts, and returns that output. */
     String await(String script, String... texts) {
-        return Patience.await(
-                Patience.LONG,
+        return Outages.AWAIT_LONG.until(
                 "'%s' on %s prints %s".formatted(script, name, List.of(texts)),
-                () -> Optional.of(run(script).output())
-                        .filter(output -> List.of(texts).stream().allMatch(output::contains)),
-                () -> run(script).output());
+                () -> run(script).output(),
+                output -> List.of(texts).stream().allMatch(output::contains));
     }
 
     Result run(String script) {
@@ -51,7 +49,7 @@ record TestHost(String name, String address, Path namespace, Path home, Map<Stri
                     .redirectOutput(output.toFile())
                     .start();
             process.getOutputStream().close();
-            if (!process.waitFor(Patience.LONG.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(Outages.LONG_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
                 throw new AssertionError("'%s' did not exit:%n%s".formatted(script, Files.readString(output)));

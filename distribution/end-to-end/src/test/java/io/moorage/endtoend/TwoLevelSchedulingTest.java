@@ -15,6 +15,8 @@ import io.moorage.master.Eventually;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
+import io.moorage.testing.Await;
+import io.moorage.testing.MoorProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -227,7 +229,7 @@ class TwoLevelSchedulingTest {
     }
 
     private void awaitAgent() {
-        Eventually.so("the agent is registered", Patience.USUAL, () -> shown().getBoolean("connected"));
+        Eventually.so("the agent is registered", Await.TIMEOUT, () -> shown().getBoolean("connected"));
     }
 
     private static void end(Optional<ProcessHandle> process) {

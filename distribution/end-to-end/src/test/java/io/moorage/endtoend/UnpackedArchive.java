@@ -113,11 +113,8 @@ final class UnpackedArchive implements AutoCloseable {
 
     /** Waits for the start-up cache that comes after that one (or after none), and for its making to end. */
     Path startCacheAfter(Optional<Object> before) {
-        return Patience.await(
-                Patience.LONG,
-                "a start-up cache",
-                () -> startCache().filter(cache -> !before.equals(file(cache))),
-                () -> "");
+        return Outages.AWAIT_LONG.untilPresent(
+                "a start-up cache", () -> startCache().filter(cache -> !before.equals(file(cache))));
     }
 
     /** Which file it is: another one by the same name is another. */

@@ -28,6 +28,9 @@ import io.moorage.master.Eventually;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
 import io.moorage.master.http.HttpConfig;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +73,7 @@ class VolumesTest {
 
     @BeforeEach
     void start() throws IOException {
-        port = OneMachine.freePort();
+        port = Ports.free();
         startMaster();
         agent = new MoorProcess(
                 home,

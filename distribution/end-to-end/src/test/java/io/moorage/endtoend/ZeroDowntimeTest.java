@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Keepers;
+import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,7 +21,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -308,11 +309,9 @@ class ZeroDowntimeTest {
     }
 
     private void await(String what, Supplier<Boolean> condition) {
-        Patience.await(
-                Patience.LONG,
-                what,
-                () -> Optional.of(condition.get()).filter(Boolean::booleanValue),
-                () -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")));
+        Outages.AWAIT_LONG
+                .reporting(() -> processes.stream().map(MoorProcess::output).collect(Collectors.joining("\n")))
+                .until(what, condition::get);
     }
 
     private void killProcesses() throws InterruptedException {

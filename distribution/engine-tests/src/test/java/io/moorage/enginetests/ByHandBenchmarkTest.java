@@ -59,15 +59,15 @@ class ByHandBenchmarkTest {
     private void compare(Work work) throws Exception {
         var managed = new ArrayList<Times>();
         var manual = new ArrayList<Times>();
-        try (var bed = new Testbed(work.example().id())) {
+        try (var host = new OfflineHost(work.example().id())) {
             for (int run = 0; run < 2 * PAIRS; run++) {
                 // The sides take turns at going first.
                 if (run % 4 == 0 || run % 4 == 3) {
-                    managed.add(onMoorage(bed, work));
+                    managed.add(onMoorage(host, work));
                 } else {
-                    manual.add(byHand(bed, work));
+                    manual.add(byHand(host, work));
                 }
-                bed.await("the engine to exit", () -> bed.foreignProcesses().isEmpty());
+                host.await("the engine to exit", () -> host.foreignProcesses().isEmpty());
             }
         }
         var table = row(work.example().id() + " | Ready", managed, manual, Times::ready)
@@ -76,27 +76,27 @@ class ByHandBenchmarkTest {
         Files.writeString(Path.of("target/by-hand-" + work.example().id() + ".md"), table);
     }
 
-    private Times onMoorage(Testbed bed, Work work) throws Exception {
+    private Times onMoorage(OfflineHost host, Work work) throws Exception {
         var definition = work.example().with("{'env': {'ENGINE_CACHE': '%s'}}".formatted(Shell.CACHE));
         definition.json().remove("passEnv");
-        var cluster = new Deployment(bed, definition.id());
+        var cluster = new Deployment(host, definition.id());
         long start = System.nanoTime();
-        bed.shell.run("curl -fsS --noproxy '*' -H 'Content-Type: application/json' -d @%s %s"
-                .formatted(definition.write(bed.shell.home()), Testbed.CLUSTERS));
-        bed.await("a ready cluster", cluster::ready);
+        host.shell.run("curl -fsS --noproxy '*' -H 'Content-Type: application/json' -d @%s %s"
+                .formatted(definition.write(host.shell.home()), OfflineHost.CLUSTERS));
+        host.await("a ready cluster", cluster::ready);
         double ready = secondsSince(start);
         tasks.clear();
         cluster.tasks("").forEach(task -> tasks.add(cluster.environment(task)));
-        var times = new Times(ready, job(bed, work, tasks));
-        bed.shell.run("moor rm --purge " + cluster.id());
+        var times = new Times(ready, job(host, work, tasks));
+        host.shell.run("moor rm --purge " + cluster.id());
         return times;
     }
 
-    private Times byHand(Testbed bed, Work work) throws Exception {
+    private Times byHand(OfflineHost host, Work work) throws Exception {
         var copies = new ArrayList<Map<String, String>>();
         for (var task : tasks) {
-            var directory = Files.createTempDirectory(bed.shell.home(), "by-hand");
-            bed.shell
+            var directory = Files.createTempDirectory(host.shell.home(), "by-hand");
+            host.shell
                     .start(
                             "tar -C $MESOS_SANDBOX --anchored --exclude=./tmp --exclude=./data --exclude=./logs --exclude=./ray -c . | tar -C %s -x"
                                     .formatted(directory),
@@ -109,24 +109,24 @@ class ByHandBenchmarkTest {
         long start = System.nanoTime();
         var checks = new ArrayList<Shell.Job>();
         for (var task : copies) {
-            bed.shell.start("cd $MESOS_SANDBOX; exec setsid sh -e .engine/command", task);
-            checks.add(bed.shell.start("cd $MESOS_SANDBOX; until sh -e .engine/ready; do sleep 0.5; done", task));
+            host.shell.start("cd $MESOS_SANDBOX; exec setsid sh -e .engine/command", task);
+            checks.add(host.shell.start("cd $MESOS_SANDBOX; until sh -e .engine/ready; do sleep 0.5; done", task));
         }
         for (var check : checks) {
             check.expect(0);
         }
-        var times = new Times(secondsSince(start), job(bed, work, copies));
-        bed.killForeignProcesses();
+        var times = new Times(secondsSince(start), job(host, work, copies));
+        host.killForeignProcesses();
         return times;
     }
 
-    private static double job(Testbed bed, Work work, List<Map<String, String>> environments) throws Exception {
+    private static double job(OfflineHost host, Work work, List<Map<String, String>> environments) throws Exception {
         var client = environments.stream()
                 .filter(task -> task.get("COMPONENT").equals(work.client()))
                 .findFirst()
                 .orElseThrow();
         long start = System.nanoTime();
-        assertThat(bed.shell
+        assertThat(host.shell
                         .start("cd $MESOS_SANDBOX; " + work.command(), client)
                         .expect(0))
                 .contains(work.result());

@@ -8,10 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** An engine's cluster on a testbed. */
-record Deployment(Testbed bed, String id) {
+/** An engine's cluster on an offline host. */
+record Deployment(OfflineHost host, String id) {
     JsonNode report() throws Exception {
-        return bed.get(Testbed.CLUSTERS + "/" + id);
+        return host.get(OfflineHost.CLUSTERS + "/" + id);
     }
 
     boolean ready() throws Exception {
@@ -41,13 +41,13 @@ record Deployment(Testbed bed, String id) {
 
     /** Runs the command that {@code moor run} suggests. */
     Shell.Job submitSuggestedJob() throws Exception {
-        return bed.shell.start(report().at("/hints/0/command").asText());
+        return host.shell.start(report().at("/hints/0/command").asText());
     }
 
     Map<String, String> environment(String task) {
-        return bed.processes(task).stream()
+        return host.processes(task).stream()
                 .filter(process -> process.info().commandLine().orElse("").endsWith("sh .engine/supervisor"))
-                .map(Testbed::environment)
+                .map(OfflineHost::environment)
                 .findFirst()
                 .orElseThrow();
     }
@@ -58,7 +58,7 @@ record Deployment(Testbed bed, String id) {
 
     /** Starts a client with a component's configuration. Unlike {@code moor exec}, it survives a restart of the master. */
     Shell.Job client(String component, String command) throws Exception {
-        return bed.shell.start(
+        return host.shell.start(
                 "cd $MESOS_SANDBOX; " + command, environment(tasks(component).getFirst()));
     }
 
@@ -66,9 +66,9 @@ record Deployment(Testbed bed, String id) {
     void crash(String... tasks) throws Exception {
         int before = tasks("").size();
         for (var task : tasks) {
-            assertThat(bed.processes(task)).isNotEmpty().allSatisfy(ProcessHandle::destroyForcibly);
+            assertThat(host.processes(task)).isNotEmpty().allSatisfy(ProcessHandle::destroyForcibly);
         }
-        bed.await(
+        host.await(
                 "replacements",
                 () -> Collections.disjoint(tasks(""), List.of(tasks))
                         && tasks("").size() == before
@@ -77,7 +77,7 @@ record Deployment(Testbed bed, String id) {
 
     void surviveMasterRestart() throws Exception {
         var before = tasks("");
-        bed.restartMaster();
+        host.restartMaster();
         assertThat(tasks("")).isEqualTo(before);
     }
 }

@@ -14,38 +14,39 @@ class FlinkTest {
 
     @Test
     void shouldKeepAStreamsStateThroughRescalingAndFaults() throws Exception {
-        try (var bed = new Testbed("flink")) {
+        try (var host = new OfflineHost("flink")) {
             // given a stream that has state
-            var flink = bed.run(Example.of("flink")
+            var flink = host.run(Example.of("flink")
                     .with(
                             "{'config': {'conf/config.yaml': {'execution.checkpointing.interval': '2s', 'execution.checkpointing.dir': '%s'}}}"
-                                    .formatted(bed.file("checkpoints").toUri())));
-            var brake = Files.createFile(bed.file("brake"));
+                                    .formatted(host.file("checkpoints").toUri())));
+            var brake = Files.createFile(host.file("brake"));
             var job = flink.client("jobmanager", RUNNING_SUM + " 1000000 " + brake);
             var jobs = flink.endpoint("dashboard") + "/jobs";
             job.await(
-                    "the job", () -> bed.get(jobs).at("/jobs/0/status").asText().equals("RUNNING"));
-            var stream = jobs + "/" + bed.get(jobs).at("/jobs/0/id").asText();
+                    "the job",
+                    () -> host.get(jobs).at("/jobs/0/status").asText().equals("RUNNING"));
+            var stream = jobs + "/" + host.get(jobs).at("/jobs/0/id").asText();
             job.await(
                     "a checkpoint",
-                    () -> bed.get(stream + "/checkpoints")
+                    () -> host.get(stream + "/checkpoints")
                                     .at("/counts/completed")
                                     .asInt()
                             > 1);
-            assertThat(bed.get(stream).at("/vertices/1/parallelism").asInt()).isEqualTo(1);
+            assertThat(host.get(stream).at("/vertices/1/parallelism").asInt()).isEqualTo(1);
 
             // when
-            bed.shell.run("moor scale flink 2");
+            host.shell.run("moor scale flink 2");
             job.await(
                     "rescaling",
-                    () -> bed.get(stream).at("/vertices/1/tasks/RUNNING").asInt() == 2);
-            assertThat(bed.shell.run("ss -Hltn").lines()).allMatch(line -> line.contains("127.0.0.1"));
+                    () -> host.get(stream).at("/vertices/1/tasks/RUNNING").asInt() == 2);
+            assertThat(host.shell.run("ss -Hltn").lines()).allMatch(line -> line.contains("127.0.0.1"));
             long crashedAt = System.currentTimeMillis();
             flink.crash(flink.tasks("taskmanager").getFirst());
             flink.surviveMasterRestart();
             job.await(
                     "a restore",
-                    () -> bed.get(stream + "/checkpoints")
+                    () -> host.get(stream + "/checkpoints")
                                     .at("/latest/restored/restore_timestamp")
                                     .asLong()
                             > crashedAt);
@@ -53,8 +54,8 @@ class FlinkTest {
 
             // then
             assertThat(job.expect(0)).contains("sum=500000500000");
-            bed.shell.run("moor rm flink");
-            assertThat(bed.foreignProcesses()).isEmpty();
+            host.shell.run("moor rm flink");
+            assertThat(host.foreignProcesses()).isEmpty();
         }
     }
 }

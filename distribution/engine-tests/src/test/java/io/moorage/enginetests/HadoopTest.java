@@ -16,18 +16,18 @@ class HadoopTest {
 
     @Test
     void shouldCountWordsThroughFaults() throws Exception {
-        try (var bed = Testbed.onHostAddress("hadoop")) {
+        try (var host = OfflineHost.onHostAddress("hadoop")) {
             // given a running job
-            var hadoop = bed.run(Example.of("hadoop"));
+            var hadoop = host.run(Example.of("hadoop"));
             var job = hadoop.client("resourcemanager", PUT_WORDS + "; " + WORD_COUNT);
             var apps = hadoop.endpoint("dashboard") + "/ws/v1/cluster/apps";
             job.await(
                     "a map task",
-                    () -> bed.get(apps).at("/apps/app/0/runningContainers").asInt() > 1);
+                    () -> host.get(apps).at("/apps/app/0/runningContainers").asInt() > 1);
             // Hadoop has no option to bind the shuffle service or an application master.
             var shuffle = Integer.parseInt(
                     hadoop.environment(hadoop.tasks("nodemanager").getFirst()).get("PORT_SHUFFLE"));
-            assertThat(bed.listenersOffAgentAddress())
+            assertThat(host.listenersOffAgentAddress())
                     .filteredOn(listener ->
                             !listener.loopback() && !listener.command().contains("MRAppMaster"))
                     .extracting(Listener::port)
@@ -41,24 +41,24 @@ class HadoopTest {
 
             // then
             assertThat(job.expect(0)).contains(COUNTS);
-            assertThat(bed.get(hadoop.endpoint("webhdfs") + "/words?op=GETFILESTATUS")
+            assertThat(host.get(hadoop.endpoint("webhdfs") + "/words?op=GETFILESTATUS")
                             .at("/FileStatus/replication")
                             .asInt())
                     .isEqualTo(2);
             var output = hadoop.sandbox(hadoop.tasks("nodemanager").getFirst()).resolve("stdout");
-            bed.shell.run("moor scale hadoop nodemanager=0");
+            host.shell.run("moor scale hadoop nodemanager=0");
             assertThat(output).content().contains("The NodeManager is decommissioned.");
-            bed.shell.run("moor rm hadoop --purge");
-            assertThat(bed.foreignProcesses()).isEmpty();
+            host.shell.run("moor rm hadoop --purge");
+            assertThat(host.foreignProcesses()).isEmpty();
         }
     }
 
     @Test
     void shouldKeepFilesThroughAScaleDownARestartAndRemoval() throws Exception {
-        try (var bed = new Testbed("hadoop")) {
+        try (var host = new OfflineHost("hadoop")) {
             // given unreplicated blocks on two DataNodes, and one file that needs both
             var example = Example.of("hadoop").with("{'components': {'nodemanager': {'count': 0}}}");
-            var hadoop = bed.run(example);
+            var hadoop = host.run(example);
             var address = hadoop.endpoint("hdfs");
             hadoop.client(
                             "namenode",
@@ -67,37 +67,37 @@ class HadoopTest {
             var leaving = hadoop.sandbox(hadoop.tasks("datanode").getLast());
             hadoop.client("namenode", "echo twice | bin/hadoop fs -put - /replicated")
                     .expect(0);
-            assertThat(bed.shell.run("find %s/data/ -name 'blk_*'".formatted(leaving)))
+            assertThat(host.shell.run("find %s/data/ -name 'blk_*'".formatted(leaving)))
                     .isNotEmpty();
 
             // when
-            var scaling = bed.shell.start("moor scale hadoop datanode=1");
+            var scaling = host.shell.start("moor scale hadoop datanode=1");
             scaling.await(
                     "the cause of the delay",
                     () -> Files.readString(scaling.log()).contains("dfs.replication"));
             hadoop.client("namenode", "bin/hadoop fs -setrep 1 /").expect(0);
             scaling.expect(0);
             hadoop.crash(hadoop.tasks("namenode").getFirst());
-            assertThat(bed.shell.run("moor rm hadoop")).contains("--purge");
-            assertThat(bed.foreignProcesses()).isEmpty();
-            bed.run(example.with("{'components': {'datanode': {'count': 1}}}"));
+            assertThat(host.shell.run("moor rm hadoop")).contains("--purge");
+            assertThat(host.foreignProcesses()).isEmpty();
+            host.run(example.with("{'components': {'datanode': {'count': 1}}}"));
 
             // then
             assertThat(hadoop.endpoint("hdfs")).isEqualTo(address);
             assertThat(hadoop.client("namenode", "bin/hadoop fs -cat /numbers | cksum")
                             .expect(0))
-                    .contains(bed.shell.run("seq 3000000 | cksum"));
+                    .contains(host.shell.run("seq 3000000 | cksum"));
 
             // and a NameNode that has lost its metadata is not formatted again
             var namenode = hadoop.tasks("namenode").getFirst();
-            bed.shell.run("rm -r %s/data/name".formatted(hadoop.sandbox(namenode)));
-            bed.processes(namenode).forEach(ProcessHandle::destroyForcibly);
-            bed.await(
+            host.shell.run("rm -r %s/data/name".formatted(hadoop.sandbox(namenode)));
+            host.processes(namenode).forEach(ProcessHandle::destroyForcibly);
+            host.await(
                     "the error", () -> hadoop.report().path("message").asText().contains("will not be reformatted"));
-            bed.shell.run("moor rm hadoop --purge");
-            bed.await(
+            host.shell.run("moor rm hadoop --purge");
+            host.await(
                     "deleted volumes",
-                    () -> bed.shell
+                    () -> host.shell
                             .run("find $HOME/agent -name 'blk_*' || true")
                             .isEmpty());
         }

@@ -16,31 +16,31 @@ class RayTest {
 
     @Test
     void shouldFollowDemandAndFinishAJobThroughFaults() throws Exception {
-        try (var bed = new Testbed("ray")) {
+        try (var host = new OfflineHost("ray")) {
             // given a cluster without workers
-            var ray = bed.run(
+            var ray = host.run(
                     Example.of("ray").with("{'env': {'IDLE_SECONDS': '15'}, 'components': {'worker': {'gpus': 1}}}"));
             assertThat(ray.tasks("worker")).isEmpty();
 
             // when a job occupies two, and one of them and the master are killed
-            var brake = Files.createFile(bed.file("brake"));
+            var brake = Files.createFile(host.file("brake"));
             var job = ray.client("head", SQUARES + " 100 " + brake.getParent());
             job.await(
                     "two busy workers",
                     () -> ray.tasks("worker").stream()
-                                    .map(bed::file)
+                                    .map(host::file)
                                     .filter(Files::exists)
                                     .count()
                             == 2);
-            assertThat(bed.shell.run("ss -Hltn").lines()).allMatch(line -> line.contains("127.0.0.1"));
+            assertThat(host.shell.run("ss -Hltn").lines()).allMatch(line -> line.contains("127.0.0.1"));
             ray.crash(ray.tasks("worker").getFirst());
             ray.surviveMasterRestart();
             Files.delete(brake);
 
             // then
             assertThat(job.expect(0)).contains("sum=328350");
-            bed.await("idle workers to leave", () -> ray.tasks("worker").isEmpty());
-            assertThat(bed.get(Testbed.API + "/tasks?partial=true")
+            host.await("idle workers to leave", () -> ray.tasks("worker").isEmpty());
+            assertThat(host.get(OfflineHost.API + "/tasks?partial=true")
                             .path("tasks")
                             .findValuesAsText("state"))
                     .filteredOn("TASK_FINISHED"::equals)
@@ -50,8 +50,8 @@ class RayTest {
                                     "bin/run python -c 'import ray; print(ray.get(ray.remote(num_cpus=0, num_gpus=1)(lambda: ray.get_gpu_ids()).remote()))'")
                             .expect(0))
                     .contains("[0]");
-            bed.shell.run("moor rm ray");
-            assertThat(bed.foreignProcesses()).isEmpty();
+            host.shell.run("moor rm ray");
+            assertThat(host.foreignProcesses()).isEmpty();
         }
     }
 }

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 class SharingTest {
     @Test
     void shouldRunTwoEnginesWithinTheirQuotas() throws Exception {
-        try (var bed = Testbed.onHostAddress("ray", "flink")) {
+        try (var host = OfflineHost.onHostAddress("ray", "flink")) {
             // given room for one worker each
-            bed.shell.run("moor quota set ml --limit cpus=1; moor quota set streams --limit cpus=1");
-            var ray = bed.run(Example.of("ray").with("{'role': 'ml'}"));
-            var flink = bed.run(Example.of("flink").with("{'role': 'streams'}"));
+            host.shell.run("moor quota set ml --limit cpus=1; moor quota set streams --limit cpus=1");
+            var ray = host.run(Example.of("ray").with("{'role': 'ml'}"));
+            var flink = host.run(Example.of("flink").with("{'role': 'streams'}"));
 
             // when
-            bed.shell.run("moor scale --detach ray 2; moor scale --detach flink 2");
+            host.shell.run("moor scale --detach ray 2; moor scale --detach flink 2");
             var product = ray.submitSuggestedJob();
             var sum = flink.submitSuggestedJob();
 
@@ -29,9 +29,9 @@ class SharingTest {
             assertThat(sum.expect(0)).contains("sum=5000050000");
             assertThat(ray.tasks("worker")).hasSize(1);
             assertThat(flink.tasks("taskmanager")).hasSize(1);
-            assertThat(bed.shell.run("moor explain flink")).contains("taskmanager", "limit");
+            assertThat(host.shell.run("moor explain flink")).contains("taskmanager", "limit");
             // Ray has no option to bind these. A job's driver can still be listening.
-            assertThat(bed.listenersOffAgentAddress())
+            assertThat(host.listenersOffAgentAddress())
                     .filteredOn(listener -> !listener.loopback())
                     .anyMatch(listener -> listener.command().contains("gcs_server"))
                     .allSatisfy(listener -> {
@@ -39,17 +39,17 @@ class SharingTest {
                                 .containsPattern("^\\S*/(gcs_server|raylet) |/dashboard\\.py |^ray::|^python -c");
                         assertThat(listener.port()).as("an offered port").isBetween(31_000, 32_000);
                     });
-            bed.shell.run("moor rm ray; moor rm flink");
-            assertThat(bed.foreignProcesses()).isEmpty();
+            host.shell.run("moor rm ray; moor rm flink");
+            assertThat(host.foreignProcesses()).isEmpty();
         }
     }
 
     @Test
     void shouldRunTwoClustersOfOneEngineOnOneHost() throws Exception {
-        try (var bed = Testbed.onHostAddress("flink")) {
+        try (var host = OfflineHost.onHostAddress("flink")) {
             // given
-            var first = bed.run(Example.of("flink"));
-            var second = bed.run(Example.of("flink").with("{'id': 'second'}"));
+            var first = host.run(Example.of("flink"));
+            var second = host.run(Example.of("flink").with("{'id': 'second'}"));
 
             // when
             var sums = List.of(first.submitSuggestedJob(), second.submitSuggestedJob());
@@ -59,31 +59,31 @@ class SharingTest {
                 assertThat(sum.expect(0)).contains("sum=5000050000");
             }
             for (var cluster : List.of(first, second)) {
-                var overview = bed.get(cluster.endpoint("dashboard") + "/overview");
+                var overview = host.get(cluster.endpoint("dashboard") + "/overview");
                 assertThat(overview.path("taskmanagers").asInt()).isOne();
                 assertThat(overview.path("jobs-finished").asInt()).isOne();
             }
-            assertThat(bed.listenersOffAgentAddress()).isEmpty();
-            bed.shell.run("moor rm flink");
+            assertThat(host.listenersOffAgentAddress()).isEmpty();
+            host.shell.run("moor rm flink");
             assertThat(second.ready()).isTrue();
-            bed.shell.run("moor rm second");
-            assertThat(bed.foreignProcesses()).isEmpty();
+            host.shell.run("moor rm second");
+            assertThat(host.foreignProcesses()).isEmpty();
         }
     }
 
     @Test
     void shouldNameAMissingEngineOrAWrongJava() throws Exception {
-        try (var bed = new Testbed()) {
+        try (var host = new OfflineHost()) {
             for (var engine : List.of("Ray", "Flink", "Hadoop")) {
                 var missing = Example.of(engine.toLowerCase(Locale.ROOT))
                         .with("{'home': '.'}")
-                        .write(bed.shell.home());
-                assertThat(bed.shell.start("moor run " + missing).expect(1)).contains(engine + " is not installed.");
+                        .write(host.shell.home());
+                assertThat(host.shell.start("moor run " + missing).expect(1)).contains(engine + " is not installed.");
             }
             var tooNew = Example.of("hadoop")
                     .with("{'javaHome': '%s'}".formatted(System.getProperty("java.home")))
-                    .write(bed.shell.home());
-            assertThat(bed.shell.start("moor run " + tooNew).expect(1))
+                    .write(host.shell.home());
+            assertThat(host.shell.start("moor run " + tooNew).expect(1))
                     .contains(
                             "hadoop needs Java 8 or 11 or 17",
                             "(Java %d)".formatted(Runtime.version().feature()));

@@ -3,6 +3,7 @@ package io.moorage.enginetests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 record Shell(Path home, List<String> prefix) {
     static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     static final Path CACHE = Path.of(System.getenv().getOrDefault("ENGINE_CACHE", ROOT + "/.build/engines"));
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** A command that has been started. */
     record Job(String command, Process process, Path log) {
@@ -33,19 +34,18 @@ record Shell(Path home, List<String> prefix) {
 
         /** Waits for a condition, and fails early if this command exits. */
         void await(String description, Callable<Boolean> condition) throws Exception {
-            long start = System.nanoTime();
-            while (!condition.call()) {
-                boolean exited = process.waitFor(250, TimeUnit.MILLISECONDS);
-                assertThat(exited || System.nanoTime() - start > TIMEOUT.toNanos())
-                        .as("Gave up waiting for %s. See %s.", description, log)
-                        .isFalse();
-            }
+            Await.atMost(TIMEOUT).reporting(() -> "See " + log).until(description, () -> {
+                boolean alive = process.isAlive();
+                boolean met = condition.call();
+                assertThat(met || alive)
+                        .as("Exited before %s. See %s.", description, log)
+                        .isTrue();
+                return met;
+            });
         }
     }
 
-    static Shell create() throws IOException {
-        // The paths of sockets must be short, and those of @TempDir are not.
-        var home = Files.createTempDirectory("engines");
+    static Shell create(Path home) throws IOException {
         var moor = Files.writeString(home.resolve("moor"), """
                 #!/bin/sh
                 exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar '%s/distribution/launcher/target/moor.jar' "$@"

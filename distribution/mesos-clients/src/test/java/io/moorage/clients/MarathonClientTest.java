@@ -3,10 +3,10 @@ package io.moorage.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.testing.Await;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import mesosphere.marathon.client.Marathon;
 import mesosphere.marathon.client.MarathonClient;
 import mesosphere.marathon.client.MarathonException;
@@ -15,22 +15,16 @@ import mesosphere.marathon.client.model.v2.Group;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Mesosphere's marathon-client 0.6.3, which knows nothing of Moorage. */
 class MarathonClientTest {
-    private static final int DEADLINE_SECONDS = 60;
-
-    @TempDir
-    private static Path home;
-
-    private static MoorUp up;
+    private static LocalCluster up;
     private static Marathon marathon;
 
     @BeforeAll
     static void start() throws IOException {
-        up = new MoorUp(home);
-        marathon = MarathonClient.getInstance(up.address().toString());
+        up = new LocalCluster().start("--runtime", "process", "--resources", "cpus:2;mem:256;disk:1000");
+        marathon = MarathonClient.getInstance(up.url());
     }
 
     @AfterAll
@@ -49,11 +43,8 @@ class MarathonClientTest {
     }
 
     /** As its users do: until no deployment is open, which each of them waits for by asking. */
-    private static void awaitDeployments() throws MarathonException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
-        while (!marathon.getDeployments().isEmpty()) {
-            assertThat(System.nanoTime()).as("%s", marathon.getDeployments()).isLessThan(end);
-        }
+    private static void awaitDeployments() {
+        Await.until("all deployments have finished", marathon::getDeployments, List::isEmpty);
     }
 
     private static int running(String id) throws MarathonException {

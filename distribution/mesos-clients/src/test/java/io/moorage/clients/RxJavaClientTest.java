@@ -2,8 +2,9 @@ package io.moorage.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.URI;
 import java.util.Optional;
 import org.apache.mesos.v1.Protos.FrameworkID;
 import org.apache.mesos.v1.Protos.TaskState;
@@ -11,18 +12,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A framework on mesos-rxjava-client 0.2.0, which knows nothing of Moorage. */
 class RxJavaClientTest {
-    @TempDir
-    private Path home;
-
-    private MoorUp up;
+    private LocalCluster up;
 
     @BeforeEach
     void start() throws IOException {
-        up = new MoorUp(home);
+        up = new LocalCluster().start("--runtime", "process", "--resources", "cpus:2;mem:256;disk:1000");
     }
 
     @AfterEach
@@ -32,7 +29,7 @@ class RxJavaClientTest {
 
     @Test
     void shouldHearHowItsTasksEnd() {
-        try (var framework = new RxFramework(up.schedulerApi(), Optional.empty())) {
+        try (var framework = new RxFramework(URI.create(up.url() + "/api/v1/scheduler"), Optional.empty())) {
             // when
             framework.launch("good", "true");
             framework.launch("bad", "exit 3");
@@ -51,17 +48,18 @@ class RxJavaClientTest {
     void shouldFindItsTasksAfterEverythingElseDied() throws Exception {
         // given
         FrameworkID id;
-        try (var framework = new RxFramework(up.schedulerApi(), Optional.empty())) {
+        try (var framework = new RxFramework(URI.create(up.url() + "/api/v1/scheduler"), Optional.empty())) {
             id = framework.id();
             framework.launch("long", "exec sleep 600");
             framework.awaitStatus("long", TaskState.TASK_RUNNING);
 
             // when
-            up.dieAndComeBack();
+            up.kill();
+            up.startAgain();
         }
 
         // then
-        try (var again = new RxFramework(up.schedulerApi(), Optional.of(id))) {
+        try (var again = new RxFramework(URI.create(up.url() + "/api/v1/scheduler"), Optional.of(id))) {
             assertThat(again.id()).isEqualTo(id);
             again.reconcileUntil("long", TaskState.TASK_RUNNING);
             again.kill("long");

@@ -2,7 +2,9 @@ package io.moorage.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.LocalCluster;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -38,12 +40,11 @@ class SchedulerDriverTest {
 
     @Test
     void shouldKeepATaskAcrossASchedulerFailoverAndKillIt(@TempDir Path home) throws Exception {
-        try (var moor = new MoorUp(home)) {
+        try (var moor = new LocalCluster().start("--runtime", "process", "--resources", "cpus:2;mem:256;disk:1000")) {
             // given
             var framework =
                     FrameworkInfo.newBuilder().setUser("").setName("driver").setFailoverTimeout(60);
-            var first = new MesosSchedulerDriver(
-                    scheduler, framework.build(), moor.address().getAuthority());
+            var first = new MesosSchedulerDriver(scheduler, framework.build(), moor.address());
             first.start();
             var declined = nextOffer();
             first.launchTasks(List.of(declined.getId()), List.of());
@@ -55,13 +56,11 @@ class SchedulerDriverTest {
 
             // when
             var second = new MesosSchedulerDriver(
-                    scheduler,
-                    framework.setId(offer.getFrameworkId()).build(),
-                    moor.address().toString());
+                    scheduler, framework.setId(offer.getFrameworkId()).build(), moor.url());
             second.start();
             assertThat(first.join()).isEqualTo(Status.DRIVER_ABORTED);
             assertThat(((MasterInfo) next("registered")).getPort())
-                    .isEqualTo(moor.address().getPort());
+                    .isEqualTo(URI.create(moor.url()).getPort());
             second.reconcileTasks(List.of());
             awaitState(TaskState.TASK_RUNNING);
             second.killTask(task.getTaskId());
@@ -69,8 +68,7 @@ class SchedulerDriverTest {
             // then
             awaitState(TaskState.TASK_KILLED);
             assertThat(second.stop()).isEqualTo(Status.DRIVER_STOPPED);
-            var afterTeardown = new MesosSchedulerDriver(
-                    scheduler, framework.build(), moor.address().toString());
+            var afterTeardown = new MesosSchedulerDriver(scheduler, framework.build(), moor.url());
             assertThat(afterTeardown.run()).isEqualTo(Status.DRIVER_ABORTED);
             assertThat(next("error")).isEqualTo("Framework has been removed");
         }
@@ -78,12 +76,12 @@ class SchedulerDriverTest {
 
     @Test
     void shouldRunATaskInAJavaExecutor(@TempDir Path home) throws Exception {
-        try (var moor = new MoorUp(home)) {
+        try (var moor = new LocalCluster().start("--runtime", "process", "--resources", "cpus:2;mem:256;disk:1000")) {
             // given
             var driver = new MesosSchedulerDriver(
                     scheduler,
                     FrameworkInfo.newBuilder().setUser("").setName("echo").build(),
-                    moor.address().getAuthority());
+                    moor.address());
             driver.start();
             var offer = nextOffer();
             var command = "exec '%s/bin/java' -Xmx64m -cp '%s' %s"

@@ -3,9 +3,8 @@ package io.moorage.sparktests;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Await;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,20 +36,16 @@ final class Child implements AutoCloseable {
         }
     }
 
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** Waits for a condition, and fails early if this process exits. */
     void await(String description, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.call()) {
-            if (process.waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() > deadline) {
+        Await.atMost(TIMEOUT).reporting(() -> "See " + log).until(description, () -> {
+            boolean alive = process.isAlive();
+            boolean met = condition.call();
+            if (!met && !alive) {
                 throw new AssertionError("Expected %s. Output:%n%s".formatted(description, output()));
             }
-        }
+            return met;
+        });
     }
 
     String output() throws IOException {

@@ -2,6 +2,7 @@ package io.moorage.sparktests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ final class Cluster implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home;
-    private final String address = "127.0.0.1:" + Child.freePort();
+    private final String address = "127.0.0.1:" + Ports.free();
     private final List<Child> processes = new ArrayList<>();
     private Child master;
 

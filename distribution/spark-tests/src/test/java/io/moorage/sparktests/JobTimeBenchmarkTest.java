@@ -2,6 +2,7 @@ package io.moorage.sparktests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ class JobTimeBenchmarkTest {
 
     @Test
     void shouldComputeTheSameResultOnBothAndReportTheTimes() throws Exception {
-        int port = Child.freePort();
+        int port = Ports.free();
         var standalone = "spark://127.0.0.1:" + port;
         try (var cluster = new Cluster(directory);
                 var master = daemon("master.Master", "--port", Integer.toString(port));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.agent.daemon.AgentSettings.Address;
+import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -61,9 +62,7 @@ class AgentIdentityTest {
 
         // then
         assertThat(asked.get(20, TimeUnit.SECONDS)).isEqualTo("a1");
-        while (Identity.read(file).equals(old)) {
-            Thread.onSpinWait();
-        }
+        Await.until("the identity is renewed", () -> !Identity.read(file).equals(old));
         var renewed = Identity.read(file);
         assertThat(renewed.peer()).isEqualTo(AGENT);
         assertThat(renewed.ages(now)).isFalse();

@@ -23,6 +23,7 @@ import io.moorage.endpoints.ProcessLog;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.testing.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -146,11 +147,11 @@ final class RunningAgent implements AutoCloseable {
     void end(ContainerConfig container) throws Exception {
         containers.end(container.containerId(), new ExitStatus.Exited(0));
         acknowledge(TaskState.TASK_FINISHED);
-        while (agent.image()
-                .task(container.frameworkId(), container.task().taskId())
-                .isPresent()) {
-            Thread.onSpinWait();
-        }
+        Await.until(
+                "the agent has removed the task",
+                () -> agent.image()
+                        .task(container.frameworkId(), container.task().taskId()),
+                Optional::isEmpty);
     }
 
     private void acknowledge(TaskState wanted) throws Exception {

@@ -1,5 +1,6 @@
 package io.moorage.agent.keeper;
 
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,6 +61,6 @@ record Fifo(Path path) {
                 result.completeExceptionally(e);
             }
         });
-        return result.get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+        return result.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 }

@@ -4,6 +4,7 @@ import static io.moorage.agent.keeper.RunningKeeper.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,7 @@ class KeeperDeathTest {
                     dir.resolve("err"));
             KeeperClient first = keeper.client;
             Thread.ofVirtual().start(() -> assertThatThrownBy(() -> first.start(request)));
-            Eventually.holds(
+            Await.until(
                     "the child is there", () -> children(keeper.process.pid()).count() == 1);
             ProcessHandle child = children(keeper.process.pid()).findFirst().orElseThrow();
 
@@ -170,7 +171,7 @@ class KeeperDeathTest {
 
     private KeeperClient connect(RecordedEvents events) {
         var client = new AtomicReference<KeeperClient>();
-        Eventually.holds("the keeper listens", () -> {
+        Await.until("the keeper listens", () -> {
             try {
                 client.set(KeeperClient.connect(dir, events, RunningKeeper.DEADLINE));
                 return true;
@@ -184,7 +185,7 @@ class KeeperDeathTest {
     /** At least one, for which it waits: in the middle of an exec a process shows no environment. */
     private static List<Integer> processesWith(LaunchToken token) {
         var found = new ArrayList<Integer>();
-        Eventually.holds("a process with the token", () -> found.addAll(look(token)));
+        Await.until("a process with the token", () -> found.addAll(look(token)));
         return found;
     }
 

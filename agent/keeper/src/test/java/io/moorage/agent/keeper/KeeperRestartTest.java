@@ -6,6 +6,7 @@ import static io.moorage.agent.keeper.RunningKeeper.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -41,7 +42,7 @@ class KeeperRestartTest {
             // when
             keeper.kill();
             Libc.kill(ends.identity().pid(), Libc.SIGKILL);
-            Eventually.holds("ends", () -> !ProcFiles.alive(ends.identity()));
+            Await.until("ends", () -> !ProcFiles.alive(ends.identity()));
             keeper.launch();
 
             // then
@@ -256,7 +257,7 @@ class KeeperRestartTest {
             done(client.shutdown(false));
             events.awaitDisconnected();
         }
-        Eventually.holds(
+        Await.until(
                 "the keeper ends",
                 () -> ProcFiles.stat(keeperPid).filter(stat -> !stat.zombie()).isEmpty());
     }

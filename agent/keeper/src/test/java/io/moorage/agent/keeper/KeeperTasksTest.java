@@ -5,6 +5,7 @@ import static io.moorage.agent.keeper.RunningKeeper.id;
 import static io.moorage.agent.keeper.RunningKeeper.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ class KeeperTasksTest {
         // when: the shell stops itself, so that it can be looked at
         KeeperTask task = keeper.shell("inherit", "kill -STOP $$");
         int pid = task.identity().pid();
-        Eventually.holds("stopped", () -> ProcFiles.stat(pid).orElseThrow().state() == 'T');
+        Await.until("stopped", () -> ProcFiles.stat(pid).orElseThrow().state() == 'T');
 
         // then
         try (var descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {
@@ -197,7 +198,7 @@ class KeeperTasksTest {
         KeeperTask task = keeper.shell("orphan", "(sleep 1000 & echo $! > " + up.path() + ") & wait");
         int orphan = Integer.parseInt(up.read());
         keeper.exitOf("orphan");
-        Eventually.holds("keeper is the parent", () -> parent(orphan) == keeper.process.pid());
+        Await.until("keeper is the parent", () -> parent(orphan) == keeper.process.pid());
         int tasks = keeper.client.list().size();
 
         // when
@@ -353,7 +354,7 @@ class KeeperTasksTest {
     }
 
     private static void awaitGone(int pid) {
-        Eventually.holds(pid + " is reaped", () -> ProcFiles.stat(pid).isEmpty());
+        Await.until(pid + " is reaped", () -> ProcFiles.stat(pid).isEmpty());
     }
 
     private static int parent(int pid) {

@@ -3,6 +3,7 @@ package io.moorage.agent.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.jna.Memory;
+import io.moorage.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +46,7 @@ class ProcFilesTest {
         try {
             // when
             int child = Integer.parseInt(up.read());
-            Eventually.holds("stopped", () -> ProcFiles.stat(pid).orElseThrow().state() == 'T');
+            Await.until("stopped", () -> ProcFiles.stat(pid).orElseThrow().state() == 'T');
 
             // then
             try (var open = Files.list(Path.of("/proc/" + pid + "/fd"))) {

@@ -1,5 +1,6 @@
 package io.moorage.agent.keeper;
 
+import io.moorage.testing.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +30,11 @@ final class RecordedEvents implements KeeperListener {
     }
 
     KeeperTask awaitExit(KeeperTaskId id) throws Exception {
-        return exit(id).get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+        return exit(id).get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     String awaitDisconnected() throws Exception {
-        return disconnected.get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+        return disconnected.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     boolean sawExit(KeeperTaskId id) {

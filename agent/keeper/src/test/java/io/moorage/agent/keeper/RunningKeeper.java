@@ -1,6 +1,7 @@
 package io.moorage.agent.keeper;
 
 import com.sun.jna.Native;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A real keeper process with a client, for a test; closing it ends the keeper and every task it knows. */
 final class RunningKeeper implements AutoCloseable {
-    static final Duration DEADLINE = Eventually.DEADLINE;
+    static final Duration DEADLINE = Await.TIMEOUT;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     final Path dir;

@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.moorage.grid.GridPort;
 import io.moorage.grid.GridPortContract;
+import io.moorage.testing.Await;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
@@ -33,8 +34,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HazelcastGridTest extends GridPortContract {
-    private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
-
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private GridConfig config;
@@ -60,10 +59,7 @@ class HazelcastGridTest extends GridPortContract {
 
     @Override
     protected <T> T await(List<T> answers) {
-        long end = System.nanoTime() + ANSWER_NANOS_MAX;
-        while (answers.isEmpty() && System.nanoTime() < end) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until("a response from the grid", () -> !answers.isEmpty());
         return answers.get(0);
     }
 

@@ -17,6 +17,8 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.testing.Await;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +130,7 @@ public abstract class ContainerizerContract {
         onTerminal.resize(new TerminalSize(50, 132));
         onTerminal.write(new byte[] {10});
         var killed = containerizer.exec(task, pid, ExecResult.shell("exec sleep " + left + "1", Optional.empty()));
-        Await.until("the command runs", () -> Await.processes(left + "1").size() == 1);
+        Await.until("the command runs", () -> Processes.withArgument(left + "1").size() == 1);
         var cgroups = Files.readString(Path.of("/proc/" + killed.pid() + "/cgroup"));
         killed.signal(SIGKILL);
 
@@ -137,7 +139,7 @@ public abstract class ContainerizerContract {
         assertThat(ExecResult.of(onTerminal).stdout()).endsWith("50 132\r\n");
         assertThat(ExecResult.of(killed).exit()).isEqualTo(new ExitStatus.Signalled(SIGKILL));
         assertThat(Path.of("/proc/" + pid + "/cgroup")).hasContent(cgroups);
-        Await.until("no process is left", () -> Await.processes(left).isEmpty());
+        Await.until("no process is left", () -> Processes.withArgument(left).isEmpty());
         assertThat(events.of(task.containerId())).hasSize(1);
     }
 
@@ -198,7 +200,7 @@ public abstract class ContainerizerContract {
         containerizer.launch(task);
         events.started(task.containerId());
         containerizer.launch(task);
-        Await.line(Path.of(task.sandbox(), "stdout"));
+        TaskOutput.awaitLine(Path.of(task.sandbox(), "stdout"));
         go(task);
         events.exited(task.containerId());
         containerizer.launch(task);
@@ -216,7 +218,7 @@ public abstract class ContainerizerContract {
         // given
         var task = shell("trap 'exit 3' TERM; echo ready; while true; do sleep 0.02; done");
         containerizer.launch(task);
-        Await.line(Path.of(task.sandbox(), "stdout"));
+        TaskOutput.awaitLine(Path.of(task.sandbox(), "stdout"));
 
         // when
         containerizer.signal(task.containerId(), SIGTERM);
@@ -270,14 +272,14 @@ public abstract class ContainerizerContract {
         // given
         var mark = mark();
         var task = stoppingWorker("setsid env -i /bin/sh worker.sh %s & wait".formatted(mark));
-        assertThat(Await.processes(mark)).isNotEmpty();
+        assertThat(Processes.withArgument(mark)).isNotEmpty();
 
         // when
         containerizer.signal(task.containerId(), SIGKILL);
 
         // then
         events.exited(task.containerId());
-        Await.until("nothing is left", () -> Await.processes(mark).isEmpty());
+        Await.until("nothing is left", () -> Processes.withArgument(mark).isEmpty());
     }
 
     /** Launches a command and sends SIGTERM. Returns when its worker is in a handler that waits for {@link #go}. */
@@ -290,9 +292,9 @@ public abstract class ContainerizerContract {
                 while true; do sleep 0.02; done
                 """);
         containerizer.launch(task);
-        Await.line(sandbox.resolve("ready"));
+        TaskOutput.awaitLine(sandbox.resolve("ready"));
         containerizer.signal(task.containerId(), SIGTERM);
-        Await.line(sandbox.resolve("stopping"));
+        TaskOutput.awaitLine(sandbox.resolve("stopping"));
         return task;
     }
 
@@ -302,15 +304,15 @@ public abstract class ContainerizerContract {
         var mark = mark();
         var task = shell("sleep %1$s & setsid sleep %1$s & (sleep %1$s & wait) & echo ready; wait".formatted(mark));
         containerizer.launch(task);
-        Await.line(Path.of(task.sandbox(), "stdout"));
-        Await.until("all children run", () -> Await.processes(mark).size() == 3);
+        TaskOutput.awaitLine(Path.of(task.sandbox(), "stdout"));
+        Await.until("all children run", () -> Processes.withArgument(mark).size() == 3);
 
         // when
         containerizer.signal(task.containerId(), SIGKILL);
 
         // then
         assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Signalled(SIGKILL));
-        Await.until("no child runs", () -> Await.processes(mark).isEmpty());
+        Await.until("no child runs", () -> Processes.withArgument(mark).isEmpty());
     }
 
     @Test
@@ -324,7 +326,7 @@ public abstract class ContainerizerContract {
 
         // then
         assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
-        Await.until("nothing is left", () -> Await.processes(mark).isEmpty());
+        Await.until("nothing is left", () -> Processes.withArgument(mark).isEmpty());
     }
 
     @Test
@@ -396,13 +398,13 @@ public abstract class ContainerizerContract {
         var task = shell("sleep %1$s & setsid sleep %1$s & wait".formatted(mark));
         containerizer.launch(task);
         events.started(task.containerId());
-        Await.until("both children run", () -> Await.processes(mark).size() == 2);
+        Await.until("both children run", () -> Processes.withArgument(mark).size() == 2);
 
         // when
         reopen(List.of());
 
         // then
-        Await.until("nothing is left", () -> Await.processes(mark).size() <= straysOfUnknown());
+        Await.until("nothing is left", () -> Processes.withArgument(mark).size() <= straysOfUnknown());
         assertThat(events.of(task.containerId())).isEmpty();
     }
 

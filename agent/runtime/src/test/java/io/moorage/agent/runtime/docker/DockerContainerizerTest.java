@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HostConfig;
 import io.moorage.agent.runtime.Sandbox;
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.ContainerizerContract;
+import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
@@ -23,6 +23,7 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -531,7 +532,7 @@ class DockerContainerizerTest extends ContainerizerContract {
         var task =
                 shell("i=0; while [ $i -lt 3000 ]; do i=$((i+1)); echo $i; [ $((i%100)) -ne 0 ] || sleep 0.01; done");
         containerizer.launch(task);
-        Await.line(Path.of(task.sandbox(), "stdout"));
+        TaskOutput.awaitLine(Path.of(task.sandbox(), "stdout"));
 
         // when
         reopen(List.of(task));

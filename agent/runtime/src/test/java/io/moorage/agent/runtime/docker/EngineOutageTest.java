@@ -2,8 +2,8 @@ package io.moorage.agent.runtime.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.Events;
+import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -16,6 +16,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ class EngineOutageTest {
         containerizer.launch(running);
         long pid = events.started(ending.containerId()).pid();
         events.started(running.containerId());
-        Await.line(Path.of(ending.sandbox(), "stdout"));
+        TaskOutput.awaitLine(Path.of(ending.sandbox(), "stdout"));
 
         // when
         own.kill();
@@ -128,7 +129,7 @@ class EngineOutageTest {
         begin();
         var coping = task("coping", "trap 'exit 4' TERM; echo ready; while true; do sleep 0.02; done");
         containerizer.launch(coping);
-        Await.line(Path.of(coping.sandbox(), "stdout"));
+        TaskOutput.awaitLine(Path.of(coping.sandbox(), "stdout"));
 
         // when
         own.stop();

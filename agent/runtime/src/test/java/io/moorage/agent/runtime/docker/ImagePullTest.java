@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.docker.MockRegistry.Delay;
 import io.moorage.api.AgentId;
@@ -15,6 +14,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

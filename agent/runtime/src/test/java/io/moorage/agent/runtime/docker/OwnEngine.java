@@ -2,7 +2,7 @@ package io.moorage.agent.runtime.docker;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.moorage.agent.runtime.contract.Await;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.github.dockerjava.api.model.AuthConfig;
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.api.Blob;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

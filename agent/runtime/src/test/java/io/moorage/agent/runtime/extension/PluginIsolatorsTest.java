@@ -4,7 +4,6 @@ import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
@@ -17,6 +16,7 @@ import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
+import io.moorage.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorId;
@@ -17,6 +16,7 @@ import io.moorage.api.isolation.Preparation;
 import io.moorage.api.resource.HostFacts;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.resource.ResourceUnit;
+import io.moorage.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

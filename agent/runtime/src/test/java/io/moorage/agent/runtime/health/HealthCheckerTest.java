@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.api.AgentId;
 import io.moorage.api.CheckInfo;
 import io.moorage.api.CheckStatus;
@@ -18,6 +17,8 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.testing.Await;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -91,7 +92,7 @@ class HealthCheckerTest {
 
         // then
         assertThat(next()).asString().contains("has not returned after 300 ms");
-        Await.until("nothing of it runs", () -> Await.processes(mark).isEmpty());
+        Await.until("nothing of it runs", () -> Processes.withArgument(mark).isEmpty());
     }
 
     @Test

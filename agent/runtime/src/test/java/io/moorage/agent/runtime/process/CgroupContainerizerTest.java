@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.api.CommandInfo;
@@ -12,6 +11,8 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.testing.Await;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,14 +177,14 @@ class CgroupContainerizerTest extends ProcessContainerizerTest {
         var mark = mark();
         var task = shell("setsid env -i /bin/sleep %s & wait".formatted(mark));
         containerizer.launch(task);
-        Await.until("it hides", () -> Await.processes(mark).size() == 1);
+        Await.until("it hides", () -> Processes.withArgument(mark).size() == 1);
 
         // when
         containerizer.signal(task.containerId(), SIGKILL);
 
         // then
         events.exited(task.containerId());
-        assertThat(Await.processes(mark)).isEmpty();
+        assertThat(Processes.withArgument(mark)).isEmpty();
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.ContainerizerContract;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
@@ -17,6 +16,8 @@ import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
+import io.moorage.testing.Await;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
                 """.formatted(mark));
         containerizer.launch(task);
         long pid = events.started(task.containerId()).pid();
-        Await.until("all processes run", () -> Await.processes(mark).size() == 3);
+        Await.until("all processes run", () -> Processes.withArgument(mark).size() == 3);
         containerizer.close();
 
         // when
@@ -82,7 +83,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
 
         // then
         assertThat(stopped).isEqualTo(1);
-        assertThat(Await.processes(mark)).isEmpty();
+        assertThat(Processes.withArgument(mark)).isEmpty();
         assertThat(Path.of(task.sandbox(), "finished")).exists();
     }
 

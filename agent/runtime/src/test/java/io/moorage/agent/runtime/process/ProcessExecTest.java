@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.Await;
 import io.moorage.agent.runtime.contract.ExecResult;
+import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -74,7 +74,7 @@ class ProcessExecTest {
         assertThat(result.stderr()).isEmpty();
         assertThat(result.stdout().strip())
                 .contains(user, "a 77", "NoNewPrivs: 1")
-                .isEqualTo(Await.line(sandbox.resolve("seen")));
+                .isEqualTo(TaskOutput.awaitLine(sandbox.resolve("seen")));
     }
 
     @Test
@@ -85,7 +85,7 @@ class ProcessExecTest {
                 ExecResult.shell(
                         "trap 'exit 5' INT; echo >ready; while :; do sleep 0.05; done",
                         Optional.of(new TerminalSize(1, 1))));
-        Await.line(sandbox.resolve("ready"));
+        TaskOutput.awaitLine(sandbox.resolve("ready"));
 
         process.write(new byte[] {3});
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.HostUsers;
-import io.moorage.agent.runtime.contract.Await;
+import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
@@ -17,6 +17,7 @@ import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -211,7 +212,7 @@ class ProcessIsolationTest {
         var id = agent.events
                 .started(agent.launch(shell("echo ready; sleep 600")))
                 .containerId();
-        Await.line(agent.sandbox(id).resolve("stdout"));
+        TaskOutput.awaitLine(agent.sandbox(id).resolve("stdout"));
 
         assertThat(check("test -f in/file", Duration.ofSeconds(60))).isEmpty();
         assertThat(check("sleep 600", Duration.ofMillis(1))).contains("Command has not returned after 1 ms");

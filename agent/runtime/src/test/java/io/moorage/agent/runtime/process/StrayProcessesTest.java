@@ -2,7 +2,8 @@ package io.moorage.agent.runtime.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.agent.runtime.contract.Await;
+import io.moorage.testing.Await;
+import io.moorage.testing.Processes;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -20,13 +21,13 @@ class StrayProcessesTest {
         var token = UUID.randomUUID().toString();
         var wanted = start(token, "sleep %1$s & setsid sleep %1$s & wait".formatted(mark));
         var other = start(token + "-other", "exec sleep 1000");
-        Await.until("both children run", () -> Await.processes(mark).size() == 2);
+        Await.until("both children run", () -> Processes.withArgument(mark).size() == 2);
 
         // when
         StrayProcesses.kill(VARIABLE, Set.of(token));
 
         // then
-        Await.until("all are gone", () -> Await.processes(mark).isEmpty() && !wanted.isAlive());
+        Await.until("all are gone", () -> Processes.withArgument(mark).isEmpty() && !wanted.isAlive());
         assertThat(other.isAlive()).isTrue();
         other.destroyForcibly();
     }
@@ -36,8 +37,8 @@ class StrayProcessesTest {
         // given
         var shell =
                 start("", "setsid /bin/sh -c 'env -i /bin/sleep %s & echo $!'; exec setsid sleep 1000".formatted(mark));
-        Await.until("the child runs", () -> Await.processes(mark).size() == 1);
-        var child = Await.processes(mark).getFirst();
+        Await.until("the child runs", () -> Processes.withArgument(mark).size() == 1);
+        var child = Processes.withArgument(mark).getFirst();
         long leader = session(child.pid());
         Await.until("its leader ended", () -> ProcessHandle.of(leader).isEmpty());
         Await.until("the other leads", () -> leads(shell.pid()));

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.Await;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -15,8 +17,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A master and an agent in a network namespace that has no route out. One testbed runs at a time. */
-final class Testbed implements AutoCloseable {
+/** A network namespace that has no route out, with the engines installed and a {@link LocalCluster}. One runs at a time. */
+final class OfflineHost implements AutoCloseable {
     static final String API = "http://127.0.0.1:5050";
     static final String CLUSTERS = API + "/moorage/v1/workloads/engine";
 
@@ -27,23 +29,23 @@ final class Testbed implements AutoCloseable {
 
     final Shell shell;
     final String agentIp;
-    private final Shell outside = Shell.create();
+    private final LocalCluster cluster = new LocalCluster();
+    private final Shell outside = Shell.create(cluster.home());
     private final FileChannel lock;
     private final Shell.Job holder;
     private final String namespace;
-    private Shell.Job master;
 
-    /** Starts a testbed whose agent is on 127.0.0.1, as with {@code moor up}. */
-    Testbed(String... engines) throws Exception {
+    /** Starts a host whose agent is on 127.0.0.1, as with {@code moor up}. */
+    OfflineHost(String... engines) throws Exception {
         this("127.0.0.1", List.of(engines));
     }
 
-    /** Starts a testbed whose agent is on {@link #HOST_IP}, as in a real cluster. */
-    static Testbed onHostAddress(String... engines) throws Exception {
-        return new Testbed(HOST_IP, List.of(engines));
+    /** Starts a host whose agent is on {@link #HOST_IP}, as in a real cluster. */
+    static OfflineHost onHostAddress(String... engines) throws Exception {
+        return new OfflineHost(HOST_IP, List.of(engines));
     }
 
-    private Testbed(String agentIp, List<String> engines) throws Exception {
+    private OfflineHost(String agentIp, List<String> engines) throws Exception {
         this.agentIp = agentIp;
         lock = FileChannel.open(
                 Files.createDirectories(Shell.CACHE).resolve("tests.lock"),
@@ -62,9 +64,14 @@ final class Testbed implements AutoCloseable {
         holder.await("the namespace", () -> Files.exists(file("isolated")));
         namespace = namespace(holder.process().toHandle());
         assertThat(namespace).isNotEmpty().isNotEqualTo(namespace(ProcessHandle.current()));
-        shell = new Shell(
-                outside.home(),
-                List.of("nsenter", "--net", "--target=" + holder.process().pid(), "env", "MOOR_MASTER=127.0.0.1:5050"));
+        var inside = List.of(
+                "nsenter",
+                "--net",
+                "--target=" + holder.process().pid(),
+                "env",
+                "MOOR_MASTER=127.0.0.1:5050",
+                "ENGINE_CACHE=" + Shell.CACHE);
+        shell = new Shell(outside.home(), inside);
         try {
             if (agentIp.equals(HOST_IP)) {
                 // Both ends stay in the namespace, and a /32 adds no route.
@@ -73,29 +80,27 @@ final class Testbed implements AutoCloseable {
                 shell.run("ip link set host0 up; ip link set host1 up");
             }
             assertThat(shell.run("ip route")).isEmpty();
-            master = startMaster();
-            shell.start(
-                            "exec moor agent --master=127.0.0.1:5050 --data=$HOME/agent --ip=%s --runtime=process --resources='cpus:8;mem:16384;disk:16384;gpus:2'"
-                                    .formatted(agentIp))
-                    .await(
-                            "the agent",
-                            () -> !get(API + "/slaves").path("slaves").isEmpty());
+            cluster.inside(inside)
+                    .startMasterAndAgent(
+                            "--ip=" + agentIp, "--runtime=process", "--resources=cpus:8;mem:16384;disk:16384;gpus:2");
+            awaitReady();
         } catch (AssertionError notStarted) {
             close();
             throw notStarted;
         }
     }
 
-    private Shell.Job startMaster() throws Exception {
-        var started = shell.start("exec moor master --http=127.0.0.1:5050 --data=$HOME/master");
-        started.await("the master", () -> get(CLUSTERS).has("workloads"));
-        return started;
+    private void awaitReady() {
+        await(
+                "the engines framework and the agent",
+                () -> get(CLUSTERS).has("workloads")
+                        && get(API + "/slaves").at("/slaves/0/active").asBoolean());
     }
 
     void restartMaster() throws Exception {
-        master.process().destroyForcibly().waitFor();
-        master = startMaster();
-        await("the agent", () -> get(API + "/slaves").at("/slaves/0/active").asBoolean());
+        cluster.master().killHard();
+        cluster.master().startAgain();
+        awaitReady();
     }
 
     Path file(String name) {
@@ -107,8 +112,11 @@ final class Testbed implements AutoCloseable {
         return Example.JSON.readTree(shell.run("curl -fs -m 60 --noproxy '*' '%s' || true".formatted(url)));
     }
 
-    void await(String description, Callable<Boolean> condition) throws Exception {
-        master.await(description, condition);
+    void await(String description, Callable<Boolean> condition) {
+        Await.atMost(Shell.TIMEOUT).reporting(cluster.master()::output).until(description, () -> {
+            assertThat(cluster.master().alive()).as(cluster.master()::output).isTrue();
+            return condition.call();
+        });
     }
 
     /** Starts a cluster with {@code moor run}, and waits until it is ready. */
@@ -129,7 +137,7 @@ final class Testbed implements AutoCloseable {
 
     /** Returns the command lines of all processes in the namespace except Moorage's own. */
     List<String> foreignProcesses() {
-        return foreign().map(Testbed::commandLine).toList();
+        return foreign().map(OfflineHost::commandLine).toList();
     }
 
     /** Returns the engines' TCP listeners that are not bound to the agent's address. */
@@ -182,12 +190,14 @@ final class Testbed implements AutoCloseable {
     /** Kills everything in the namespace, and keeps the output of the tasks. */
     @Override
     public void close() throws Exception {
-        try (lock) {
+        try (lock;
+                cluster) {
             for (var left = processes(""); !left.isEmpty(); left = processes("")) {
                 left.forEach(ProcessHandle::destroyForcibly);
             }
+            cluster.kill();
             outside.run(
-                    "find $HOME \\( -name 'std???' -o -name syslog \\) -exec tail -n 300 {} + >distribution/engine-tests/target/logs/tasks-${HOME##*/}.log; rm -rf $HOME");
+                    "find $HOME \\( -name 'std???' -o -name syslog -o -name master.log -o -name agent.log \\) -exec tail -n 300 {} + >distribution/engine-tests/target/logs/tasks-${HOME##*/}.log");
         }
     }
 }
