@@ -120,7 +120,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- JSON, and CBOR for our own records. Plugins see Jackson's core, annotation and databind parent first (DESIGN R5). -->
+      <!-- JSON, and CBOR for our own records. Plugins see Jackson's core, annotation and databind parent first (rule R5). -->
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
@@ -496,7 +496,7 @@
                         <exclude>commons-logging:commons-logging</exclude>
                         <exclude>log4j:log4j</exclude>
                         <exclude>org.apache.logging.log4j:log4j-core</exclude>
-                        <!-- Fakes over mocks (CONVENTIONS): a mock passes where the real thing would not. -->
+                        <!-- Fakes over mocks: a mock passes where the real thing would not. -->
                         <exclude>org.mockito:*</exclude>
                         <!-- Its licence terms changed; property tests are seeded parameterized tests. -->
                         <exclude>net.jqwik:*</exclude>

@@ -13,7 +13,7 @@
   <description>An allocator that offers agents that are in use before it offers others.</description>
 
   <dependencies>
-    <!-- It comes from the host, parent first (DESIGN R5): the zip carries only its own classes. -->
+    <!-- It comes from the host, parent first (rule R5): the zip carries only its own classes. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-api</artifactId>

@@ -13,7 +13,7 @@
   <description>A scheduler to learn from and to use: each job runs once on every agent.</description>
 
   <dependencies>
-    <!-- Both come from the host, parent first (DESIGN R5): the zip carries only its own classes. -->
+    <!-- Both come from the host, parent first (rule R5): the zip carries only its own classes. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-api</artifactId>

@@ -8,7 +8,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** R2 of the design: the engines get everything from their arguments, or simulation could not replay them from a seed. */
+/** R2 of docs/extend/development.md: the engines get everything from their arguments, or simulation could not replay them from a seed. */
 @AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
 class PurityRulesTest {
     static final String[] PURE = {

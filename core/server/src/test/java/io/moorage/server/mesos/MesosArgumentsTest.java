@@ -172,7 +172,7 @@ class MesosArgumentsTest {
         // given
         var page = Path.of("../../docs/reference/mesos-flags.md");
         var text = Files.readString(page);
-        int begin = text.indexOf("| flag |");
+        int begin = text.indexOf(MesosFlagsPage.FIRST_HEADING);
 
         // when
         var table = MesosFlagsPage.table();

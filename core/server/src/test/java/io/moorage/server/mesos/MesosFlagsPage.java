@@ -1,35 +1,45 @@
 package io.moorage.server.mesos;
 
 import io.moorage.server.mesos.MesosFlag.Fate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The table of the page about Mesos' flags. */
+/** The tables of the page about Mesos' flags. Flags whose other cells are equal share a row. */
 final class MesosFlagsPage {
+    static final String FIRST_HEADING = "## Mapped to Moorage's flags";
+
     private MesosFlagsPage() {}
 
     static String table() {
-        var table = new StringBuilder("| flag | applies to | handling | notes |\n|---|---|---|---|\n");
-        var master = MesosFlags.of("master").all();
-        var agent = MesosFlags.of("agent").all();
-        rows(master.stream().filter(flag -> flag.who().equals("both")).toList(), table);
-        rows(master.stream().filter(flag -> flag.who().equals("master")).toList(), table);
-        rows(agent.stream().filter(flag -> flag.who().equals("agent")).toList(), table);
-        return table.toString();
+        return String.join(
+                "\n",
+                section(FIRST_HEADING, "| Flag | On | Becomes | Notes |", Fate.Taken.class),
+                section("## Accepted with certain values", "| Flag | On | Values | Reason |", Fate.Only.class),
+                section("## Ignored with a warning", "| Flags | On | Reason |", Fate.Idle.class),
+                section("## Rejected at the start", "| Flags | On | Reason |", Fate.Refused.class));
     }
 
-    private static void rows(List<MesosFlag> flags, StringBuilder table) {
-        for (var flag : flags) {
-            table.append("| `--%s` | %s | %s | %s |\n"
-                    .formatted(String.join("`, `--", flag.names()), flag.who(), fate(flag.fate()), flag.words()));
-        }
+    private static String section(String heading, String header, Class<? extends Fate> fate) {
+        var rows = new LinkedHashMap<String, List<String>>();
+        Stream.of("both", "master", "agent")
+                .flatMap(who -> MesosFlags.of(who.equals("agent") ? "agent" : "master").all().stream()
+                        .filter(flag -> flag.who().equals(who) && fate.isInstance(flag.fate())))
+                .forEach(flag -> rows.computeIfAbsent(cells(flag), absent -> new ArrayList<>())
+                        .addAll(flag.names()));
+        var text = new StringBuilder("%s\n\n%s\n%s\n".formatted(heading, header, header.replaceAll("[^|]+", "---")));
+        rows.forEach((cells, names) -> text.append("| `--%s` | %s |\n".formatted(String.join("`, `--", names), cells)));
+        return text.toString();
     }
 
-    private static String fate(Fate fate) {
-        return switch (fate) {
-            case Fate.Taken taken -> (taken.partly() ? "part of `%s`" : "`%s`").formatted(taken.flag());
-            case Fate.Only only -> "only `" + String.join("`, `", only.values()) + "`";
-            case Fate.Idle idle -> "ignored with a warning";
-            case Fate.Refused refused -> "rejected";
+    private static String cells(MesosFlag flag) {
+        var handling = switch (flag.fate()) {
+            case Fate.Taken taken -> (taken.partly() ? "part of `%s` | " : "`%s` | ").formatted(taken.flag());
+            case Fate.Only only -> "`" + String.join("`, `", only.values()) + "` | ";
+            case Fate.Idle idle -> "";
+            case Fate.Refused refused -> "";
         };
+        return flag.who() + " | " + handling + flag.words();
     }
 }
