@@ -16,7 +16,6 @@ import io.moorage.cron.engine.StateLoader;
 import io.moorage.cron.http.Api;
 import io.moorage.cron.http.CronKind;
 import io.moorage.cron.model.JobName;
-import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.kind.KindRoutes;
@@ -77,13 +76,10 @@ final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLim
 
     @Override
     protected Optional<JsonNode> waiting(Turn turn, String id) {
-        return switch (JobName.parse(id)) {
-            case Result.Ok<JobName> name ->
-                engine.state()
-                        .job(turn.caller(), name.value())
-                        .map(job -> engine.waitingWork(job, turn.now()).toJson());
-            case Result.Refused<JobName> none -> Optional.empty();
-        };
+        return JobName.parse(id)
+                .toOptional()
+                .flatMap(name -> engine.state().job(turn.caller(), name))
+                .map(job -> engine.waitingWork(job, turn.now()).toJson());
     }
 
     @Override

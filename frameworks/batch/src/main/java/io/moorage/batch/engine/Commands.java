@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobReader;
-import io.moorage.batch.model.Refusal;
-import io.moorage.batch.model.Refusal.Kind;
-import io.moorage.batch.model.Result;
 import io.moorage.batch.model.WorkflowReader;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
@@ -41,17 +41,17 @@ public final class Commands {
         }
         Result<List<JobDefinition>> given = body.has("steps")
                 ? WorkflowReader.read(body)
-                : JobReader.read(body).flatMap(job -> new Result.Ok<>(List.of(job)));
+                : JobReader.read(body).map(List::of);
         return given.flatMap(definitions -> admit(turn, definitions))
                 .flatMap(this::checkIds)
                 .flatMap(this::checkLimits)
                 .flatMap(jobs -> checkDependencies(turn, jobs))
-                .flatMap(jobs -> {
+                .map(jobs -> {
                     if (keep) {
                         jobs.forEach(state::add);
                         state.workflowOf(jobs.getFirst()).ifPresent(state::evaluate);
                     }
-                    return new Result.Ok<>(jobs);
+                    return jobs;
                 });
     }
 
@@ -158,7 +158,7 @@ public final class Commands {
                             .formatted(id, job.get().submissionId())));
         }
         if (job.isEmpty() && !state.isSetAside(id)) {
-            return Optional.of(Refusal.noJob(id));
+            return Optional.of(noJob(id));
         }
         var waiting = state.waitingFor(id);
         if (!waiting.isEmpty() && job.filter(Job::succeeded).isEmpty()) {
@@ -181,6 +181,10 @@ public final class Commands {
         }
         cancel(turn, job.get());
         return Optional.empty();
+    }
+
+    public static Refusal noJob(String id) {
+        return Refusal.of(Kind.NOT_FOUND, "Job '%.80s' does not exist.".formatted(id));
     }
 
     private void cancel(Turn turn, Job job) {

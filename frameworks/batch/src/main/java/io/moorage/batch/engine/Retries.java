@@ -1,9 +1,8 @@
 package io.moorage.batch.engine;
 
 import io.moorage.batch.model.IndexRange;
-import io.moorage.batch.model.Refusal;
-import io.moorage.batch.model.Refusal.Kind;
-import io.moorage.batch.model.Result;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class Retries {
     public Result<Integer> retry(String id, Selection selection) {
         var jobs = state.members(id);
         if (jobs.isEmpty()) {
-            return new Result.Refused<>(Refusal.noJob(id));
+            return new Result.Refused<>(Commands.noJob(id));
         }
         if (jobs.getFirst().removing()) {
             return Result.refused(Kind.CONFLICT, "Job '%s' is being removed.", id);

@@ -13,7 +13,6 @@ import io.moorage.api.TaskId;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobReader;
 import io.moorage.batch.model.JobWriter;
-import io.moorage.batch.model.Result;
 import io.moorage.batch.model.Step;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
@@ -52,12 +51,12 @@ final class StateCodec {
     }
 
     private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {
-        return switch (JobReader.read(json, step)) {
-            case Result.Ok<JobDefinition> ok -> ok.value();
-            case Result.Refused<JobDefinition> refused ->
-                throw new IllegalArgumentException(
-                        refused.refusal().message() + refused.refusal().details());
-        };
+        return JobReader.read(json, step).orElseThrow(refusal -> {
+            // The list of jobs shows this text under "unreadableRecords".
+            var details = refusal.details().stream()
+                    .map(at -> "Problem[path=%s, sentence=%s]".formatted(at.path(), at.error()));
+            return new IllegalArgumentException(refusal.message() + details.toList());
+        });
     }
 
     /** What of a job changes now and then, its definition apart. */

@@ -1,15 +1,17 @@
 package io.moorage.batch.http;
 
-import io.moorage.api.scheduler.Request;
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
-import io.moorage.batch.model.Refusal;
+import io.moorage.batch.engine.Commands;
+import io.moorage.framework.http.HttpApi;
 import io.moorage.workload.Turn;
-import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 
-/** Sends each request to its route. Answers to changes are in the batch of their puts, so they leave after the commit. */
-public final class Api {
+/** The native API of batch jobs. */
+public final class Api extends HttpApi {
     public static final String PATH = "/moorage/v1/batch";
 
     /** Of the segments of {@link #PATH}. */
@@ -25,14 +27,17 @@ public final class Api {
         results = new ResultRoutes(engine);
     }
 
-    public Response handle(Turn turn, Request request) {
-        var call = Call.of(request);
+    @Override
+    protected Response route(Turn turn, Call call) {
         var rest = call.from(PREFIX).segments();
         if (!rest.isEmpty()
                 && turn.caller().confined()
                 && engine.state().members(rest.get(0)).stream()
                         .noneMatch(job -> turn.caller().owns(job.definition().role()))) {
-            return RefusalAnswer.of(Refusal.noJob(rest.get(0)));
+            throw reject(Commands.noJob(rest.get(0)));
+        }
+        if (rest.size() == 3 && rest.get(1).equals("tasks")) {
+            return new TaskRoutes(engine).kill(turn, call, rest.get(0), rest.get(2));
         }
         return switch (rest.size()) {
             case 0 -> jobs.handleAll(turn, call);
@@ -43,27 +48,19 @@ public final class Api {
                     case "status" -> new StatusRoute(engine).handle(turn, call, rest.get(0));
                     case "tasks" -> new TaskRoutes(engine).list(call, rest.get(0));
                     case "retry" -> jobs.handleRetry(call, rest.get(0));
-                    default -> unknown(call);
+                    default -> throw unknownEndpoint();
                 };
-            case 3 ->
-                rest.get(1).equals("tasks")
-                        ? new TaskRoutes(engine).kill(turn, call, rest.get(0), rest.get(2))
-                        : unknown(call);
-            default -> unknown(call);
+            default -> throw unknownEndpoint();
         };
     }
 
-    private static Response unknown(Call call) {
-        return Answer.message(
-                404,
-                "No such endpoint: %s %.200s."
-                        .formatted(call.method(), call.request().path()));
+    @Override
+    protected String unknownEndpointMessage(Call call) {
+        return "No such endpoint: %s %.200s.".formatted(call.method(), call.path());
     }
 
-    static Response method(Call call, String allowed) {
-        return Answer.message(
-                405,
-                "%s is not allowed on %.200s; use %s."
-                        .formatted(call.method(), call.request().path(), allowed));
+    @Override
+    protected String wrongMethodMessage(Call call, String allowed) {
+        return "%s is not allowed on %.200s; use %s.".formatted(call.method(), call.path(), allowed);
     }
 }

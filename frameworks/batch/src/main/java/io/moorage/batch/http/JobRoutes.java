@@ -1,18 +1,22 @@
 package io.moorage.batch.http;
 
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.wrongMethod;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
+import io.moorage.batch.engine.Commands;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Retries;
 import io.moorage.batch.engine.Workflow;
 import io.moorage.batch.model.IndexRange;
 import io.moorage.batch.model.JobWriter;
-import io.moorage.batch.model.Refusal;
-import io.moorage.batch.model.Refusal.Kind;
-import io.moorage.batch.model.Result;
+import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -22,18 +26,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Jobs, all and one, and trying again. */
-final class JobRoutes {
-    private final BatchEngine engine;
-
-    JobRoutes(BatchEngine engine) {
-        this.engine = engine;
-    }
+record JobRoutes(BatchEngine engine) {
 
     Response handleAll(Turn turn, Call call) {
         return switch (call.method()) {
             case "GET" -> list(turn);
             case "POST" -> create(turn, call);
-            default -> Api.method(call, "GET or POST");
+            default -> throw wrongMethod("GET or POST");
         };
     }
 
@@ -54,48 +53,44 @@ final class JobRoutes {
     }
 
     private Response create(Turn turn, Call call) {
-        return switch (body(call)) {
-            case Result.Refused<JsonNode> refused -> RefusalAnswer.of(refused.refusal());
-            case Result.Ok<JsonNode> body -> create(turn, body.value(), call.flag("dryRun", false));
-        };
+        boolean dryRun = call.flag("dryRun", false);
+        var jobs = require(engine.commands().create(turn, body(call), !dryRun));
+        var id = jobs.getFirst().submissionId();
+        var json = withDefinition(turn, id, jobs);
+        return dryRun ? Answer.json(200, json) : Answer.json(201, json, Map.of("Location", Api.PATH + "/" + id));
     }
 
-    private Response create(Turn turn, JsonNode body, boolean dryRun) {
-        return switch (engine.commands().create(turn, body, !dryRun)) {
-            case Result.Refused<List<Job>> refused -> RefusalAnswer.of(refused.refusal());
-            case Result.Ok<List<Job>> ok -> {
-                var id = ok.value().getFirst().submissionId();
-                var json = withDefinition(turn, id, ok.value());
-                yield dryRun ? Answer.json(200, json) : Answer.json(201, json, Map.of("Location", Api.PATH + "/" + id));
-            }
-        };
-    }
-
-    private static Result<JsonNode> body(Call call) {
+    private static JsonNode body(Call call) {
         return switch (call.body()) {
-            case Parsed.Document document -> new Result.Ok<>(document.node());
-            case Parsed.Malformed malformed -> new Result.Refused<>(Refusal.of(Kind.MALFORMED, malformed.sentence()));
+            case Parsed.Document document -> document.node();
+            case Parsed.Malformed malformed -> throw reject(Kind.MALFORMED, malformed.sentence());
         };
+    }
+
+    /** Returns a job or the steps of a workflow, and rejects the request if the ID is unknown. */
+    static List<Job> members(BatchEngine engine, String id) {
+        var jobs = engine.state().members(id);
+        if (jobs.isEmpty()) {
+            throw reject(Commands.noJob(id));
+        }
+        return jobs;
     }
 
     Response handleOne(Turn turn, Call call, String id) {
         return switch (call.method()) {
             case "GET" -> whole(turn, id);
-            case "DELETE" ->
-                engine.commands()
-                        .remove(turn, id)
-                        .map(RefusalAnswer::of)
-                        .orElseGet(() ->
-                                Answer.json(200, JsonText.object().put("id", id).put("state", "removing")));
-            default -> Api.method(call, "GET or DELETE");
+            case "DELETE" -> {
+                engine.commands().remove(turn, id).ifPresent(refusal -> {
+                    throw reject(refusal);
+                });
+                yield Answer.json(200, JsonText.object().put("id", id).put("state", "removing"));
+            }
+            default -> throw wrongMethod("GET or DELETE");
         };
     }
 
     private Response whole(Turn turn, String id) {
-        var jobs = engine.state().members(id);
-        if (jobs.isEmpty()) {
-            return RefusalAnswer.of(Refusal.noJob(id));
-        }
+        var jobs = members(engine, id);
         var json = withDefinition(turn, id, jobs);
         jobs.forEach(job -> JobJson.addExplanation(
                 json, isWorkflow(id, jobs) ? job.step().name() + ": " : "", job, engine, turn.now()));
@@ -126,31 +121,25 @@ final class JobRoutes {
     }
 
     Response handleRetry(Call call, String id) {
-        if (!call.method().equals("POST")) {
-            return Api.method(call, "POST");
-        }
-        Result<Retries.Selection> selection = call.request().body().length() == 0
-                ? new Result.Ok<>(new Retries.Selection.Failed())
-                : body(call).flatMap(JobRoutes::selection);
-        return switch (selection.flatMap(tasks -> new Retries(engine.state()).retry(id, tasks))) {
-            case Result.Refused<Integer> refused -> RefusalAnswer.of(refused.refusal());
-            case Result.Ok<Integer> ok ->
-                Answer.json(200, JsonText.object().put("id", id).put("retried", ok.value()));
-        };
+        requireMethod(call, "POST");
+        var tasks = call.request().body().length() == 0 ? new Retries.Selection.Failed() : selection(body(call));
+        int retried = require(new Retries(engine.state()).retry(id, tasks));
+        return Answer.json(200, JsonText.object().put("id", id).put("retried", retried));
     }
 
-    private static Result<Retries.Selection> selection(JsonNode body) {
+    private static Retries.Selection selection(JsonNode body) {
         if (body.size() == 1 && body.path("failed").asBoolean()) {
-            return new Result.Ok<>(new Retries.Selection.Failed());
+            return new Retries.Selection.Failed();
         }
         if (body.size() == 1 && body.path("from").isTextual()) {
-            return new Result.Ok<>(new Retries.Selection.From(body.path("from").asText()));
+            return new Retries.Selection.From(body.path("from").asText());
         }
         var range = IndexRange.parse(body.path("indices").asText());
-        return body.size() == 1 && range.isPresent()
-                ? new Result.Ok<>(new Retries.Selection.Indices(range.get()))
-                : Result.refused(
-                        Kind.MALFORMED,
-                        "Specify the tasks to retry: {\"failed\": true} or {\"indices\": \"RANGE\"} with a range such as 7, 0-99 or 10-100:5. A workflow also takes {\"from\": \"STEP\"}.");
+        if (body.size() == 1 && range.isPresent()) {
+            return new Retries.Selection.Indices(range.get());
+        }
+        throw reject(
+                Kind.MALFORMED,
+                "Specify the tasks to retry: {\"failed\": true} or {\"indices\": \"RANGE\"} with a range such as 7, 0-99 or 10-100:5. A workflow also takes {\"from\": \"STEP\"}.");
     }
 }

@@ -1,14 +1,15 @@
 package io.moorage.batch.http;
 
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.requireMethod;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.model.IndexRange;
-import io.moorage.batch.model.Refusal;
-import io.moorage.batch.model.Refusal.Kind;
-import io.moorage.batch.model.Result;
+import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
@@ -16,58 +17,33 @@ import java.util.List;
 import java.util.Optional;
 
 /** What became of each task of a job, page by page. */
-final class ResultRoutes {
+record ResultRoutes(BatchEngine engine) {
     static final int LIMIT_MAX = 10_000;
 
     private static final int LIMIT_DEFAULT = 1_000;
     private static final int PARAMETER_CHARS_MAX = 1024 * 1024;
     private static final List<String> STATES = List.of("waiting", "live", "succeeded", "failed", "skipped");
 
-    private final BatchEngine engine;
-
-    ResultRoutes(BatchEngine engine) {
-        this.engine = engine;
-    }
-
     Response handle(Call call, String id) {
-        if (!call.method().equals("GET")) {
-            return Api.method(call, "GET");
-        }
-        var jobs = engine.state().members(id);
-        if (jobs.isEmpty()) {
-            return RefusalAnswer.of(Refusal.noJob(id));
-        }
+        requireMethod(call, "GET");
+        var jobs = JobRoutes.members(engine, id);
         var wanted = call.parameter("state");
         if (wanted.isPresent() && !STATES.contains(wanted.get())) {
-            return RefusalAnswer.of(Refusal.of(
-                    Kind.MALFORMED, "'state' is '%.20s', but must be one of %s.".formatted(wanted.get(), STATES)));
+            throw reject(Kind.MALFORMED, "'state' is '%.20s', but must be one of %s.".formatted(wanted.get(), STATES));
         }
-        return switch (number(call, "from", 0, 0, Integer.MAX_VALUE)) {
-            case Result.Refused<Integer> refused -> RefusalAnswer.of(refused.refusal());
-            case Result.Ok<Integer> from ->
-                switch (number(call, "limit", LIMIT_DEFAULT, 1, LIMIT_MAX)) {
-                    case Result.Refused<Integer> refused -> RefusalAnswer.of(refused.refusal());
-                    case Result.Ok<Integer> limit ->
-                        Answer.json(200, page(id, jobs, wanted, from.value(), limit.value()));
-                };
-        };
+        int from = number(call, "from", 0, 0, Integer.MAX_VALUE);
+        int limit = number(call, "limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
+        return Answer.json(200, page(id, jobs, wanted, from, limit));
     }
 
-    private static Result<Integer> number(Call call, String name, int absent, int min, int max) {
-        var text = call.parameter(name);
-        if (text.isEmpty()) {
-            return new Result.Ok<>(absent);
+    private static int number(Call call, String name, int absent, int min, int max) {
+        var text = call.parameter(name).orElse(String.valueOf(absent));
+        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
+            throw reject(
+                    Kind.MALFORMED,
+                    "'%s' is '%.20s', but must be an integer from %d to %d.".formatted(name, text, min, max));
         }
-        boolean digits = text.get().matches("[0-9]{1,9}");
-        return digits && Integer.parseInt(text.get()) >= min && Integer.parseInt(text.get()) <= max
-                ? new Result.Ok<>(Integer.parseInt(text.get()))
-                : Result.refused(
-                        Kind.MALFORMED,
-                        "'%s' is '%.20s', but must be an integer from %d to %d.",
-                        name,
-                        text.get(),
-                        min,
-                        max);
+        return Integer.parseInt(text);
     }
 
     /** Pages start at an index in a job, and at a position among all tasks in a workflow. */

@@ -1,10 +1,11 @@
 package io.moorage.batch.http;
 
+import static io.moorage.framework.http.Routes.requireMethod;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
-import io.moorage.batch.model.Refusal;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -17,13 +18,8 @@ record StatusRoute(BatchEngine engine) {
     private static final int RELATED_MAX = 100;
 
     Response handle(Turn turn, Call call, String id) {
-        if (!call.method().equals("GET")) {
-            return Api.method(call, "GET");
-        }
-        var jobs = engine.state().members(id);
-        if (jobs.isEmpty()) {
-            return RefusalAnswer.of(Refusal.noJob(id));
-        }
+        requireMethod(call, "GET");
+        var jobs = JobRoutes.members(engine, id);
         var json = JsonText.object();
         json.set("job", JobRoutes.summary(turn, id, jobs));
         engine.frameworkId().ifPresent(framework -> json.put("frameworkId", framework.value()));

@@ -1,10 +1,11 @@
 package io.moorage.batch.http;
 
+import static io.moorage.framework.http.Routes.requireMethod;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
-import io.moorage.batch.model.Refusal;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -25,22 +26,15 @@ record TaskRoutes(BatchEngine engine) {
             .sort("tries", Row::tries);
 
     Response list(Call call, String id) {
-        if (!call.method().equals("GET")) {
-            return Api.method(call, "GET");
-        }
-        var jobs = engine.state().members(id);
-        var rows = jobs.stream()
+        requireMethod(call, "GET");
+        var rows = JobRoutes.members(engine, id).stream()
                 .flatMap(job -> IntStream.range(0, job.tasks())
                         .mapToObj(ordinal -> new Row(job, ordinal, ResultRoutes.state(job, ordinal))));
-        return jobs.isEmpty()
-                ? RefusalAnswer.of(Refusal.noJob(id))
-                : LISTING.respond(call.request(), rows.toList(), Row::toJson);
+        return LISTING.respond(call.request(), rows.toList(), Row::toJson);
     }
 
     Response kill(Turn turn, Call call, String id, String taskId) {
-        if (!call.method().equals("DELETE")) {
-            return Api.method(call, "DELETE");
-        }
+        requireMethod(call, "DELETE");
         var task = engine.state().members(id).stream()
                 .flatMap(job -> job.live().stream())
                 .filter(live -> live.taskId().value().equals(taskId))

@@ -2,7 +2,9 @@ package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.JobDefinition.Work;
-import io.moorage.batch.model.Refusal.Kind;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.gang.Gang;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
@@ -63,13 +65,10 @@ public final class JobReader {
     }
 
     static <T> Result<T> result(Problems problems, String message, Supplier<T> value) {
-        var details = problems.all().stream()
-                .map(problem -> new Refusal.Problem(problem.path(), problem.message()))
-                .distinct()
-                .toList();
+        var details = Refusal.detailsOf(problems.all().stream());
         return details.isEmpty()
                 ? new Result.Ok<>(value.get())
-                : new Result.Refused<>(new Refusal(Kind.INVALID, message, details));
+                : new Result.Refused<>(Refusal.of(Kind.INVALID, message, details));
     }
 
     private static void checkGang(Cursor fields, int members, int concurrency) {

@@ -2,6 +2,7 @@ package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
@@ -74,7 +75,7 @@ public final class WorkflowReader {
                 refused.refusal().details().forEach(problem -> {
                     boolean inherited = fields.node().at(problem.path()).isMissingNode()
                             && !workflow.node().at(problem.path()).isMissingNode();
-                    problems.value((inherited ? "" : fields.path()) + problem.path(), "%s", problem.sentence());
+                    problems.value((inherited ? "" : fields.path()) + problem.path(), "%s", problem.error());
                 });
             case Result.Ok<JobDefinition> ok -> {
                 int inputs = countInputs(step, fields);

@@ -3,6 +3,7 @@ package io.moorage.batch.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.offer.Sizes;
@@ -34,7 +35,7 @@ class JobReaderTest {
             case Result.Ok<JobDefinition> ok -> throw new AssertionError("taken: " + ok.value());
             case Result.Refused<JobDefinition> refused ->
                 refused.refusal().details().stream()
-                        .map(problem -> problem.path() + " " + problem.sentence())
+                        .map(problem -> problem.path() + " " + problem.error())
                         .collect(Collectors.joining("\n", refused.refusal().message() + "\n", ""));
         };
     }

@@ -2,6 +2,7 @@ package io.moorage.batch.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class WorkflowReaderTest {
                                 .singleElement()
                                 .satisfies(problem -> {
                                     assertThat(problem.path()).isEqualTo(path);
-                                    assertThat(problem.sentence()).contains(cause);
+                                    assertThat(problem.error()).contains(cause);
                                 }));
     }
 

@@ -1,7 +1,6 @@
 package io.moorage.cron.engine;
 
 import io.moorage.cron.model.Trigger.Scheduled;
-import io.moorage.cron.result.Result;
 import io.moorage.cron.schedule.Schedule;
 import io.moorage.cron.schedule.ScheduleReader;
 import java.time.Instant;
@@ -29,9 +28,6 @@ public record Backfill(String scheduleText, String zone, Instant next, Instant u
     }
 
     private Schedule schedule() {
-        return switch (ScheduleReader.read(scheduleText, zone, Instant.EPOCH)) {
-            case Result.Ok<Schedule> ok -> ok.value();
-            case Result.Refused<Schedule> refused -> throw new IllegalArgumentException(refused.sentence());
-        };
+        return ScheduleReader.read(scheduleText, zone, Instant.EPOCH).orElseThrow();
     }
 }

@@ -4,7 +4,7 @@ import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.HistoryEntry.Reason;
 import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger.Scheduled;
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class Backfills {
     }
 
     private static Result<Backfill> rejected(Job job, String cause) {
-        return Result.refused("Cannot backfill job '%s': %s.", job.name(), cause);
+        return Result.malformed("Cannot backfill job '%s': %s.", job.name(), cause);
     }
 
     /** Returns false if the job has too many backfills. */

@@ -6,7 +6,9 @@ import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger.Dependent;
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import java.time.Instant;
@@ -62,9 +64,7 @@ public final class Commands {
     public Result<Job> preview(Turn turn, JobDefinition given, Map<JobName, List<JobName>> pending) {
         var before = state.job(given.name());
         var job = JobEdit.apply(turn.now(), before, given, Counters.NONE);
-        return obstacle(job, before, pending)
-                .<Result<Job>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(job));
+        return Result.unless(obstacle(job, before, pending).map(why -> Refusal.of(Kind.MALFORMED, why)), () -> job);
     }
 
     /** Ends what runs of it; jobs that depend on it alone take its place in time, as in Chronos. */

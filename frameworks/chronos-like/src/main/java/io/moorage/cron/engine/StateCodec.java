@@ -20,7 +20,6 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.model.RunInput;
-import io.moorage.cron.result.Result;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,10 +50,7 @@ final class StateCodec {
         var read = definition.has("parents")
                 ? JobReader.readDependent(definition)
                 : JobReader.readScheduled(definition, Instant.EPOCH);
-        return switch (read) {
-            case Result.Ok<JobDefinition> ok -> ok.value();
-            case Result.Refused<JobDefinition> refused -> throw new IllegalArgumentException(refused.sentence());
-        };
+        return read.orElseThrow();
     }
 
     static ObjectNode write(Progress progress) {

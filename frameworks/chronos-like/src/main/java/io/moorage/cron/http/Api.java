@@ -1,5 +1,9 @@
 package io.moorage.cron.http;
 
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
@@ -7,7 +11,9 @@ import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobReader;
-import io.moorage.cron.result.Result;
+import io.moorage.framework.http.HttpApi;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -15,10 +21,10 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
-/** Sends each request to its routes. Answers to changes are in the batch of their puts, so they leave after the commit. */
-public final class Api {
+/** Chronos' API and its extensions. */
+public final class Api extends HttpApi {
     /** Those of Chronos 3 and of Chronos 2. */
     public static final List<String> PATH_PREFIXES = List.of("/v1/scheduler", "/scheduler");
 
@@ -43,14 +49,12 @@ public final class Api {
                 500, "Internal Server Error", "Internal error in the cron framework. See the log for details.");
     }
 
-    public Response handle(Turn turn, Request request) {
-        var whole = Call.of(request);
-        var call = whole.from(whole.segments().indexOf("scheduler") + 1);
+    @Override
+    protected Response route(Turn turn, Call whole) {
+        var call = belowPrefix(whole);
         return switch (call.resource()) {
-            case "iso8601" -> create(turn, call, body -> JobReader.readScheduled(body, turn.now()));
-            case "dependency" -> create(turn, call, JobReader::readDependent);
-            case "dry-run" ->
-                call.rest().isEmpty() ? new DryRunRoute(engine).handle(turn, call) : ChronosAnswer.unknown(call);
+            case "iso8601", "dependency" -> create(turn, call);
+            case "dry-run" -> new DefinitionRoutes(engine).dryRun(turn, call);
             case "definition" -> new DefinitionRoutes(engine).handle(turn, call);
             case "status" -> get(call, turn, new StatusRoute(engine)::handle);
             case "jobs" -> get(call, turn, jobs::list);
@@ -62,22 +66,18 @@ public final class Api {
             case "stats" -> get(call, turn, jobs::compare);
             case "graph" -> get(call, turn, graph::handle);
             case "leader" -> get(call, turn, this::leader);
-            default -> ChronosAnswer.unknown(call);
+            default -> throw unknownEndpoint();
         };
     }
 
     /** Returns whether a request is a dry run, or disables a job without changing what it runs. */
     public boolean addsNothing(Turn turn, Request request) {
-        var whole = Call.of(request);
-        var call = whole.from(whole.segments().indexOf("scheduler") + 1);
+        var call = belowPrefix(Call.of(request));
         if (!List.of("iso8601", "dependency").contains(call.resource())
                 || !(body(call) instanceof Result.Ok<ObjectNode> body)) {
             return call.resource().equals("dry-run");
         }
-        var read = call.resource().equals("dependency")
-                ? JobReader.readDependent(body.value())
-                : JobReader.readScheduled(body.value(), turn.now());
-        return read instanceof Result.Ok<JobDefinition> given
+        return readJob(turn, call, body.value()) instanceof Result.Ok<JobDefinition> given
                 && given.value().policy().disabled()
                 && engine.state()
                         .job(given.value().name())
@@ -86,45 +86,41 @@ public final class Api {
                         .isPresent();
     }
 
-    private Response create(Turn turn, Call call, Function<ObjectNode, Result<JobDefinition>> reader) {
+    private static Call belowPrefix(Call whole) {
+        return whole.from(whole.segments().indexOf("scheduler") + 1);
+    }
+
+    private Response create(Turn turn, Call call) {
         if (!call.rest().isEmpty()) {
-            return ChronosAnswer.unknown(call);
+            throw unknownEndpoint();
         }
-        if (!call.method().equals("POST") && !call.method().equals("PUT")) {
-            return ChronosAnswer.method(call, "POST");
+        if (!call.method().equals("PUT")) {
+            requireMethod(call, "POST");
         }
-        return switch (body(call)) {
-            case Result.Refused<ObjectNode> refused -> ChronosAnswer.bad(refused.sentence());
-            case Result.Ok<ObjectNode> body ->
-                switch (reader.apply(body.value())) {
-                    case Result.Refused<JobDefinition> refused -> ChronosAnswer.bad(refused.sentence());
-                    case Result.Ok<JobDefinition> job ->
-                        new JobAccess(engine.state(), turn.caller())
-                                .admit(
-                                        job.value(),
-                                        admitted -> ChronosAnswer.done(
-                                                engine.commands().put(turn, admitted, Counters.read(body.value()))));
-                };
-        };
+        var body = require(body(call));
+        var job = new JobAccess(engine.state(), turn.caller()).admit(require(readJob(turn, call, body)));
+        return ChronosAnswer.done(engine.commands().put(turn, job, Counters.read(body)));
+    }
+
+    private static Result<JobDefinition> readJob(Turn turn, Call call, ObjectNode body) {
+        return call.resource().equals("dependency")
+                ? JobReader.readDependent(body)
+                : JobReader.readScheduled(body, turn.now());
     }
 
     static Result<ObjectNode> body(Call call) {
         return switch (call.bodyAllowingDuplicateKeys()) {
-            case Parsed.Malformed malformed -> new Result.Refused<>(malformed.sentence());
+            case Parsed.Malformed malformed -> Result.malformed("%s", malformed.sentence());
             case Parsed.Document document ->
                 document.node() instanceof ObjectNode object
                         ? new Result.Ok<>(object)
-                        : Result.refused("The request body must be a JSON object.");
+                        : Result.malformed("The request body must be a JSON object.");
         };
     }
 
-    /** Answers without changing anything. */
-    interface Read {
-        Response answer(Turn turn, Call call);
-    }
-
-    private static Response get(Call call, Turn turn, Read read) {
-        return call.method().equals("GET") ? read.answer(turn, call) : ChronosAnswer.method(call, "GET");
+    private static Response get(Call call, Turn turn, BiFunction<Turn, Call, Response> read) {
+        requireMethod(call, "GET");
+        return read.apply(turn, call);
     }
 
     private Response leader(Turn turn, Call call) {
@@ -133,5 +129,20 @@ public final class Api {
 
     private Response metrics(Turn turn, Call call) {
         return Answer.json(200, MetricsJson.write(engine.state(), turn.caller()));
+    }
+
+    @Override
+    protected String unknownEndpointMessage(Call call) {
+        return "No such endpoint: %s.".formatted(call.path());
+    }
+
+    @Override
+    protected String wrongMethodMessage(Call call, String allowed) {
+        return "%s is not allowed on %s; use %s.".formatted(call.method(), call.path(), allowed);
+    }
+
+    @Override
+    protected Response errorResponse(Refusal refusal) {
+        return ChronosAnswer.refused(refusal);
     }
 }

@@ -1,37 +1,30 @@
 package io.moorage.cron.http;
 
 import io.moorage.api.scheduler.Response;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.workload.http.Answer;
-import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.Optional;
 
-/** The answers whose shape is Chronos' own. */
+/** Responses in Chronos' format. It uses status 400 for every invalid request, and for an unknown job. */
 final class ChronosAnswer {
     private ChronosAnswer() {}
 
-    /** 204, or why not: Chronos answered 400 to whatever was wrong with a request, an unknown job too. */
-    static Response done(Optional<String> obstacle) {
-        return obstacle.map(ChronosAnswer::bad).orElseGet(() -> Answer.empty(204));
+    /** Returns status 204, or 400 if the command was rejected. */
+    static Response done(Optional<String> rejection) {
+        return rejection.map(ChronosAnswer::bad).orElseGet(() -> Answer.empty(204));
     }
 
-    static Response bad(String sentence) {
-        return error(400, "Bad Request", sentence);
+    static Response bad(String message) {
+        return refused(Refusal.of(Kind.MALFORMED, message));
     }
 
-    static Response unknown(Call call) {
-        return error(404, "Not Found", "No such endpoint: %s.".formatted(call.path()));
+    static Response refused(Refusal refusal) {
+        return error(refusal.kind().status(), refusal.kind().reasonPhrase(), refusal.message());
     }
 
-    static Response method(Call call, String allowed) {
-        return error(
-                405,
-                "Method Not Allowed",
-                "%s is not allowed on %s; use %s.".formatted(call.method(), call.path(), allowed));
-    }
-
-    static Response error(int status, String name, String sentence) {
-        var body = JsonText.object().put("status", name).put("message", sentence);
-        return Answer.json(status, body);
+    static Response error(int status, String reasonPhrase, String message) {
+        return Answer.json(status, JsonText.object().put("status", reasonPhrase).put("message", message));
     }
 }

@@ -6,7 +6,6 @@ import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Instance;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
-import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
@@ -93,9 +92,7 @@ public final class CronKind extends ForwardingKind {
     }
 
     private Optional<Job> job(String id) {
-        return JobName.parse(id) instanceof Result.Ok<JobName> name
-                ? engine.state().job(name.value())
-                : Optional.empty();
+        return JobName.parse(id).toOptional().flatMap(engine.state()::job);
     }
 
     private static TaskState state(Instance run) {

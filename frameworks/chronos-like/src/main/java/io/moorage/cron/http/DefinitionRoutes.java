@@ -1,35 +1,38 @@
 package io.moorage.cron.http;
 
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
+import io.moorage.cron.model.JobName;
+import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
+import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.http.Revision;
+import io.moorage.workload.json.JsonText;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
-/** The extension {@code definition}, which reads and replaces a job without losing its counters or a concurrent change. */
+/** The extensions {@code definition} and {@code dry-run}, with which clients edit and validate jobs. */
 record DefinitionRoutes(CronEngine engine) {
-
+    /** Reads or replaces a job without losing its counters or a concurrent change. */
     Response handle(Turn turn, Call call) {
-        var access = new JobAccess(engine.state(), turn.caller());
-        var method = call.rest().isEmpty() ? "POST" : "GET";
-        if (!call.method().equals(method)) {
-            return ChronosAnswer.method(call, method);
-        }
-        if (!call.rest().isEmpty()) {
-            return access.withJob(String.join("/", call.rest()), job -> Answer.json(200, describe(job)));
-        }
-        return DryRunRoute.respond(
-                Api.body(call),
-                body -> DryRunRoute.respond(
-                        DryRunRoute.read(turn, body),
-                        given -> access.admit(given, admitted -> store(turn, call, admitted))));
+        requireMethod(call, call.rest().isEmpty() ? "POST" : "GET");
+        return call.rest().isEmpty()
+                ? store(turn, call, admit(turn, require(Api.body(call))))
+                : Answer.json(200, describe(new JobAccess(engine.state(), turn.caller()).job(call)));
     }
 
     private Response store(Turn turn, Call call, JobDefinition given) {
@@ -39,11 +42,49 @@ record DefinitionRoutes(CronEngine engine) {
             return conflict.get();
         }
         if (call.flag("dryRun", false)) {
-            return DryRunRoute.respond(
-                    engine.commands().preview(turn, given, Map.of()), job -> Answer.json(200, describe(job)));
+            return Answer.json(200, describe(require(engine.commands().preview(turn, given, Map.of()))));
         }
         var counters = stored.map(job -> job.progress().counters()).orElse(Counters.NONE);
         return ChronosAnswer.done(engine.commands().put(turn, given, counters));
+    }
+
+    /** Validates a job. This has its own path, because an older master would ignore a parameter and store the job. */
+    Response dryRun(Turn turn, Call call) {
+        if (!call.rest().isEmpty()) {
+            throw unknownEndpoint();
+        }
+        requireMethod(call, "POST");
+        var body = require(Api.body(call));
+        if (!(body.path("job") instanceof ObjectNode given)) {
+            return ChronosAnswer.bad("Field 'job' must be a job definition.");
+        }
+        var pending = readPending(body.path("pending"));
+        var job = require(engine.commands().preview(turn, admit(turn, given), pending));
+        var json = JsonText.object();
+        engine.state().job(job.name()).ifPresent(before -> json.set("before", JobWriter.write(before.definition())));
+        json.set("after", JobWriter.write(job.definition()));
+        JobJson.writeNextSlots(json, job);
+        return Answer.json(200, json);
+    }
+
+    private static Map<JobName, List<JobName>> readPending(JsonNode json) {
+        var pending = new HashMap<JobName, List<JobName>>();
+        try {
+            json.forEachEntry((name, parents) -> pending.put(
+                    new JobName(name),
+                    parents.valueStream()
+                            .map(parent -> new JobName(parent.asText()))
+                            .toList()));
+        } catch (IllegalArgumentException invalidName) {
+            throw reject(Kind.MALFORMED, "Field 'pending' must map job names to lists of job names.");
+        }
+        return pending;
+    }
+
+    private JobDefinition admit(Turn turn, ObjectNode job) {
+        var read =
+                job.path("parents").isEmpty() ? JobReader.readScheduled(job, turn.now()) : JobReader.readDependent(job);
+        return new JobAccess(engine.state(), turn.caller()).admit(require(read));
     }
 
     private static ObjectNode describe(Job job) {

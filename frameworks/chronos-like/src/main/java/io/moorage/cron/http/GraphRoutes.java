@@ -1,5 +1,7 @@
 package io.moorage.cron.http;
 
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronState;
 import io.moorage.workload.Turn;
@@ -7,18 +9,13 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 
 /** {@code graph/dot} and {@code graph/csv}: which jobs wait for which. */
-final class GraphRoutes {
-    private final CronState state;
-
-    GraphRoutes(CronState state) {
-        this.state = state;
-    }
+record GraphRoutes(CronState state) {
 
     Response handle(Turn turn, Call call) {
         return switch (String.join("/", call.rest())) {
             case "dot" -> Answer.text(200, dot(turn));
             case "csv" -> Answer.text(200, csv(turn));
-            default -> ChronosAnswer.unknown(call);
+            default -> throw unknownEndpoint();
         };
     }
 

@@ -1,6 +1,8 @@
 package io.moorage.cron.http;
 
-import io.moorage.api.scheduler.Response;
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.require;
+
 import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.Commands;
 import io.moorage.cron.engine.CronState;
@@ -9,38 +11,38 @@ import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger;
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.workload.http.Call;
 import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.ParameterProblem;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Applies the roles and launch policy of one caller before a route reads or changes a job. */
 record JobAccess(CronState state, Requester caller) {
-    /** Continues with the job's name. Another tenant's job gets the same response as an unknown one. */
-    Response withName(String text, Function<JobName, Response> then) {
-        return switch (JobName.parse(text)) {
-            case Result.Ok<JobName> ok ->
-                caller.confined() && state.job(caller, ok.value()).isEmpty()
-                        ? ChronosAnswer.done(Commands.noJob(ok.value()))
-                        : then.apply(ok.value());
-            case Result.Refused<JobName> refused -> ChronosAnswer.bad(refused.sentence());
-        };
+    /** Reads a job's name. Another tenant's job gets the same response as an unknown one. */
+    JobName name(String text) {
+        var name = require(JobName.parse(text));
+        if (caller.confined() && state.job(caller, name).isEmpty()) {
+            throw noJob(name);
+        }
+        return name;
     }
 
-    Response withJob(String text, Function<Job, Response> then) {
-        return withName(
-                text, name -> state.job(name).map(then).orElseGet(() -> ChronosAnswer.done(Commands.noJob(name))));
+    Job job(String text) {
+        var name = name(text);
+        return state.job(name).orElseThrow(() -> noJob(name));
     }
 
-    /** Continues with the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */
-    Response admit(JobDefinition given, Function<JobDefinition, Response> then) {
-        return admitTask(
-                given,
-                job -> job.webhookViolation(caller)
-                        .filter(violation -> !keepsWebhook(job))
-                        .map(JobAccess::forbidden)
-                        .orElseGet(() -> then.apply(job)));
+    /** Returns the job that the rest of the path names. */
+    Job job(Call call) {
+        return job(String.join("/", call.rest()));
+    }
+
+    /** Returns the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */
+    JobDefinition admit(JobDefinition given) {
+        var job = admitTask(given);
+        job.webhookViolation(caller).filter(violation -> !keepsWebhook(job)).ifPresent(JobAccess::forbid);
+        return job;
     }
 
     private boolean keepsWebhook(JobDefinition job) {
@@ -50,58 +52,56 @@ record JobAccess(CronState state, Requester caller) {
                 .isPresent();
     }
 
-    private Response admitTask(JobDefinition given, Function<JobDefinition, Response> then) {
+    private JobDefinition admitTask(JobDefinition given) {
         if (foreign(given.name())) {
-            return ChronosAnswer.error(
-                    409, "Conflict", Admission.taken(given.name().value()));
+            throw reject(Kind.CONFLICT, Admission.taken(given.name().value()));
         }
         if (given.trigger() instanceof Trigger.Dependent dependent
                 && dependent.parents().stream().anyMatch(this::foreign)) {
-            return forbidden("A parent of job '%s' is in another role. Remove that parent.".formatted(given.name()));
+            forbid("A parent of job '%s' is in another role. Remove that parent.".formatted(given.name()));
         }
         var stored = state.job(given.name()).map(job -> job.definition().spec());
         if (stored.equals(Optional.of(given.spec()))) {
-            return then.apply(given);
+            return given;
         }
-        var problem = ParameterProblem.find(given.spec());
-        if (problem.isPresent()) {
-            return ChronosAnswer.bad(problem.get().message());
-        }
+        ParameterProblem.find(given.spec()).ifPresent(problem -> {
+            throw reject(Kind.MALFORMED, problem.message());
+        });
         var admission = Admission.of(caller, given.spec(), stored);
         // The reader treats Chronos' default "root" as no user. It stays root where the policy allows that.
         var asRoot = admission.spec().withIdentity(admission.spec().claim().role(), Optional.empty());
         if (given.labels().runAsUser().equals("root")
                 && Admission.violation(caller, asRoot).isEmpty()) {
-            return then.apply(given.withSpec(asRoot));
+            return given.withSpec(asRoot);
         }
-        return admission
-                .rejection()
-                .map(JobAccess::forbidden)
-                .orElseGet(() -> then.apply(given.withSpec(admission.spec())));
+        admission.rejection().ifPresent(JobAccess::forbid);
+        return given.withSpec(admission.spec());
     }
 
     /** Arguments and parameters change what the job runs, so they need the right to submit that job. */
-    Optional<Response> runRejection(JobName name, RunInput input) {
-        return state.job(name)
+    void checkRun(JobName name, RunInput input) {
+        state.job(name)
                 .filter(job -> !input.equals(RunInput.NONE))
                 .flatMap(job -> Admission.violation(caller, job.definition().spec()))
-                .map(JobAccess::forbidden);
+                .ifPresent(JobAccess::forbid);
     }
 
     /** Deleting a job changes the triggers of its children. */
-    Optional<Response> deleteRejection(JobName name) {
-        return state.children(name).stream()
-                .filter(child -> foreign(child.name()))
-                .findFirst()
-                .map(child -> forbidden(
-                        "A job of another role depends on job '%s'. Ask an operator to delete it.".formatted(name)));
+    void checkDelete(JobName name) {
+        if (state.children(name).stream().anyMatch(child -> foreign(child.name()))) {
+            forbid("A job of another role depends on job '%s'. Ask an operator to delete it.".formatted(name));
+        }
     }
 
     private boolean foreign(JobName name) {
         return state.job(name).isPresent() && state.job(caller, name).isEmpty();
     }
 
-    private static Response forbidden(String message) {
-        return ChronosAnswer.error(403, "Forbidden", message);
+    private static void forbid(String message) {
+        throw reject(Kind.FORBIDDEN, message);
+    }
+
+    private static RuntimeException noJob(JobName name) {
+        return reject(Kind.MALFORMED, Commands.noJob(name).orElseThrow());
     }
 }

@@ -9,7 +9,7 @@ import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobWriter;
-import io.moorage.cron.model.Timestamps;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 

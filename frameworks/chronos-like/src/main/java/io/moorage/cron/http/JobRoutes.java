@@ -1,5 +1,9 @@
 package io.moorage.cron.http;
 
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+import static io.moorage.framework.http.Routes.wrongMethod;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronEngine;
@@ -7,6 +11,7 @@ import io.moorage.cron.engine.CronState;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunInput;
+import io.moorage.framework.http.Routes;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -15,7 +20,6 @@ import io.moorage.workload.json.LazyJson;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,7 +50,7 @@ final class JobRoutes {
                                 turn.caller(),
                                 number(call, "limit", Integer.MAX_VALUE, Integer.MAX_VALUE),
                                 explained(call)));
-            default -> ChronosAnswer.unknown(call);
+            default -> throw unknownEndpoint();
         };
     }
 
@@ -93,46 +97,40 @@ final class JobRoutes {
                 state.jobs(turn.caller()).collect(Collectors.toMap(Job::name, job -> state.history(job.name())));
         return StatJson.compare(String.join("/", call.rest()), histories)
                 .map(body -> Answer.json(200, body))
-                .orElseGet(() -> ChronosAnswer.unknown(call));
+                .orElseThrow(Routes::unknownEndpoint);
     }
 
     Response handle(Turn turn, Call call) {
+        var access = new JobAccess(state, turn.caller());
         var path = call.rest();
         if (path.size() == 2 && path.get(0).equals("success")) {
-            return call.method().equals("PUT")
-                    ? access(turn).withName(path.get(1), name -> success(turn, name))
-                    : ChronosAnswer.method(call, "PUT");
+            requireMethod(call, "PUT");
+            return success(turn, access.name(path.get(1)));
         }
         if (path.size() == 2 && path.get(0).equals("stat")) {
-            return call.method().equals("GET")
-                    ? withJob(turn, path.get(1), job -> StatJson.write(job, state.history(job.name())))
-                    : ChronosAnswer.method(call, "GET");
+            requireMethod(call, "GET");
+            var job = access.job(path.get(1));
+            return Answer.json(200, StatJson.write(job, state.history(job.name())));
         }
         if (path.size() == 4 && path.get(1).equals("task") && path.get(3).equals("progress")) {
-            return runs.progress(turn, call, path.get(0), path.get(2));
+            return runs.progress(call, access.job(path.get(0)), path.get(2));
         }
         if (path.size() != 1) {
-            return ChronosAnswer.unknown(call);
+            throw unknownEndpoint();
         }
         return switch (call.method()) {
-            case "GET" -> withJob(turn, path.get(0), job -> job(call, job, turn.now()));
+            case "GET" -> Answer.json(200, job(call, access.job(path.get(0)), turn.now()));
             case "PUT" ->
-                access(turn)
-                        .withName(
-                                path.get(0),
-                                name -> runs.start(
-                                        turn,
-                                        name,
-                                        new RunInput(call.parameter("arguments").orElse(""), Map.of())));
-            case "DELETE" ->
-                access(turn)
-                        .withName(
-                                path.get(0),
-                                name -> access(turn)
-                                        .deleteRejection(name)
-                                        .orElseGet(() -> ChronosAnswer.done(
-                                                engine.commands().delete(turn, name))));
-            default -> ChronosAnswer.method(call, "GET, PUT or DELETE");
+                runs.start(
+                        turn,
+                        access.name(path.get(0)),
+                        new RunInput(call.parameter("arguments").orElse(""), Map.of()));
+            case "DELETE" -> {
+                var name = access.name(path.get(0));
+                access.checkDelete(name);
+                yield ChronosAnswer.done(engine.commands().delete(turn, name));
+            }
+            default -> throw wrongMethod("GET, PUT or DELETE");
         };
     }
 
@@ -149,13 +147,5 @@ final class JobRoutes {
                 .markSucceeded(turn, name)
                 .map(ChronosAnswer::bad)
                 .orElseGet(() -> Answer.text(200, "marked job %s as successful: true".formatted(name)));
-    }
-
-    private Response withJob(Turn turn, String text, Function<Job, JsonNode> answer) {
-        return access(turn).withJob(text, job -> Answer.json(200, answer.apply(job)));
-    }
-
-    private JobAccess access(Turn turn) {
-        return new JobAccess(state, turn.caller());
     }
 }

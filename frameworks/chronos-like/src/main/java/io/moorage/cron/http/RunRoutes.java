@@ -1,15 +1,16 @@
 package io.moorage.cron.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.requireMethod;
+
 import io.moorage.api.scheduler.Response;
-import io.moorage.cron.engine.Backfill;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger.Scheduled;
-import io.moorage.cron.result.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -24,38 +25,33 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The routes for manual runs, backfills and progress reports. */
 record RunRoutes(CronEngine engine) {
     /** Handles {@code POST run/NAME}. */
     Response run(Turn turn, Call call) {
-        return access(turn)
-                .withName(
-                        String.join("/", call.rest()),
-                        name -> post(call, Dialect.NATIVE, body -> {
-                            var input = new RunInput(
-                                    body.text("arguments", "", RunInput.LENGTH_MAX),
-                                    body.textByName("parameters", RunInput.PARAMETERS_MAX));
-                            return ifValid(body, () -> start(turn, name, input));
-                        }));
+        var name = access(turn).name(String.join("/", call.rest()));
+        var body = posted(call, Dialect.NATIVE);
+        var input = new RunInput(
+                body.text("arguments", "", RunInput.LENGTH_MAX),
+                body.textByName("parameters", RunInput.PARAMETERS_MAX));
+        requireValid(body);
+        return start(turn, name, input);
     }
 
     Response start(Turn turn, JobName name, RunInput input) {
-        return access(turn)
-                .runRejection(name, input)
-                .orElseGet(() -> ChronosAnswer.done(engine.commands().runNow(turn, name, input)));
+        access(turn).checkRun(name, input);
+        return ChronosAnswer.done(engine.commands().runNow(turn, name, input));
     }
 
     /** Handles {@code POST} and {@code DELETE backfill/NAME}. */
     Response backfill(Turn turn, Call call) {
-        return access(turn).withJob(String.join("/", call.rest()), job -> {
-            if (call.method().equals("DELETE")) {
-                engine.commands().cancelBackfills(job);
-                return Answer.empty(204);
-            }
-            return post(call, Dialect.NATIVE, body -> startBackfill(turn, job, body));
-        });
+        var job = access(turn).job(call);
+        if (call.method().equals("DELETE")) {
+            engine.commands().cancelBackfills(job);
+            return Answer.empty(204);
+        }
+        return startBackfill(turn, job, posted(call, Dialect.NATIVE));
     }
 
     private Response startBackfill(Turn turn, Job job, Cursor body) {
@@ -71,12 +67,9 @@ record RunRoutes(CronEngine engine) {
         if (to.isBefore(from)) {
             body.invalidAt("to", "Must not be before 'from'.");
         }
-        return ifValid(body, () -> switch (engine.commands().backfill(turn, job, from, to)) {
-            case Result.Ok<Backfill> ok ->
-                Answer.json(
-                        200, JobJson.write(ok.value()).put("slots", ok.value().count()));
-            case Result.Refused<Backfill> refused -> ChronosAnswer.bad(refused.sentence());
-        });
+        requireValid(body);
+        var backfill = require(engine.commands().backfill(turn, job, from, to));
+        return Answer.json(200, JobJson.write(backfill).put("slots", backfill.count()));
     }
 
     private static Instant time(Cursor body, String field, ZoneId zone, Function<LocalDate, Instant> ofDate) {
@@ -96,32 +89,23 @@ record RunRoutes(CronEngine engine) {
     }
 
     /** Handles {@code POST job/NAME/task/ID/progress}. */
-    Response progress(Turn turn, Call call, String name, String taskId) {
-        return access(turn)
-                .withJob(
-                        name,
-                        job -> post(call, Dialect.CHRONOS, body -> {
-                            int elements = body.integer("numAdditionalElementsProcessed", 0, 0, Integer.MAX_VALUE);
-                            return ifValid(
-                                    body,
-                                    () -> ChronosAnswer.done(engine.commands().reportProgress(job, taskId, elements)));
-                        }));
+    Response progress(Call call, Job job, String taskId) {
+        var body = posted(call, Dialect.CHRONOS);
+        int elements = body.integer("numAdditionalElementsProcessed", 0, 0, Integer.MAX_VALUE);
+        requireValid(body);
+        return ChronosAnswer.done(engine.commands().reportProgress(job, taskId, elements));
     }
 
-    private static Response post(Call call, Dialect dialect, Function<Cursor, Response> then) {
-        if (!call.method().equals("POST")) {
-            return ChronosAnswer.method(call, "POST");
-        }
-        return switch (Api.body(call)) {
-            case Result.Ok<ObjectNode> body -> then.apply(new Cursor(body.value(), new Problems(dialect)));
-            case Result.Refused<ObjectNode> refused -> ChronosAnswer.bad(refused.sentence());
-        };
+    private static Cursor posted(Call call, Dialect dialect) {
+        requireMethod(call, "POST");
+        return new Cursor(require(Api.body(call)), new Problems(dialect));
     }
 
-    private static Response ifValid(Cursor body, Supplier<Response> then) {
+    private static void requireValid(Cursor body) {
         body.rejectUnknown();
-        var problems = body.problems().all();
-        return problems.isEmpty() ? then.get() : ChronosAnswer.bad(JobReader.message(problems.getFirst()));
+        JobReader.firstProblem(body).ifPresent(refusal -> {
+            throw reject(refusal);
+        });
     }
 
     private JobAccess access(Turn turn) {

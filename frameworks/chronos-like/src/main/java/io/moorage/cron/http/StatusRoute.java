@@ -21,8 +21,7 @@ record StatusRoute(CronEngine engine) {
     private static final int NODES_MAX = 100;
 
     Response handle(Turn turn, Call call) {
-        return new JobAccess(engine.state(), turn.caller())
-                .withJob(String.join("/", call.rest()), job -> Answer.json(200, status(turn, job)));
+        return Answer.json(200, status(turn, new JobAccess(engine.state(), turn.caller()).job(call)));
     }
 
     private ObjectNode status(Turn turn, Job job) {

@@ -1,6 +1,7 @@
 package io.moorage.cron.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.framework.model.Timestamps;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;

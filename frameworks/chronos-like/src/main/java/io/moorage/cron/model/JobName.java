@@ -1,6 +1,6 @@
 package io.moorage.cron.model;
 
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import java.util.regex.Pattern;
 
 /** The name of a job, with the characters that Chronos 2 or Chronos 3 allows. */
@@ -19,7 +19,7 @@ public record JobName(String value) implements Comparable<JobName> {
     public static Result<JobName> parse(String text) {
         return legal(text)
                 ? new Result.Ok<>(new JobName(text))
-                : Result.refused(
+                : Result.malformed(
                         "Invalid job name '%.80s': use 1 to %d ASCII letters, digits, underscores, dots, dashes, '#' and inner spaces. The name must not consist only of dots.",
                         text, LENGTH_MAX);
     }

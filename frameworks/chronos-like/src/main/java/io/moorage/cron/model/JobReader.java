@@ -3,9 +3,10 @@ package io.moorage.cron.model;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cron.model.JobDefinition.Labels;
 import io.moorage.cron.model.JobDefinition.Policy;
-import io.moorage.cron.result.Result;
-import io.moorage.cron.schedule.Schedule;
 import io.moorage.cron.schedule.ScheduleReader;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -71,12 +72,9 @@ public final class JobReader {
                     "The definition is too large: %d characters (limit %d). Move large content into files.",
                     chars, JobLimits.DEFINITION_CHARS_MAX);
         }
-        return job.problems().all().stream()
-                .findFirst()
-                .map(JobReader::message)
-                .<Result<JobDefinition>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(
-                        new JobDefinition(name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels)));
+        return Result.unless(
+                firstProblem(job),
+                () -> new JobDefinition(name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels));
     }
 
     private static Policy readPolicy(Cursor job) {
@@ -96,13 +94,7 @@ public final class JobReader {
     }
 
     private static Optional<JobName> name(Cursor job, String text) {
-        return switch (JobName.parse(text)) {
-            case Result.Ok<JobName> ok -> Optional.of(ok.value());
-            case Result.Refused<JobName> refused -> {
-                job.invalid("%s", refused.sentence());
-                yield Optional.empty();
-            }
-        };
+        return JobName.parse(text).orElseReport(refusal -> job.invalid("%s", refusal.message()));
     }
 
     private static Optional<Trigger> readSchedule(Cursor job, Instant now) {
@@ -110,16 +102,11 @@ public final class JobReader {
         var text = given.isEmpty() ? "R1//PT24H" : given;
         var zone = job.text("scheduleTimeZone", "", JobLimits.NAME_LENGTH_MAX);
         var epsilon = readEpsilon(job);
-        return switch (ScheduleReader.read(text, zone, now)) {
-            case Result.Ok<Schedule> ok ->
-                // An absent start is now, once and for all: what is stored and shown has it.
-                Optional.of(new Trigger.Scheduled(
-                        text.contains("//") ? ok.value().text(Instant.EPOCH) : text, zone, ok.value(), epsilon));
-            case Result.Refused<Schedule> refused -> {
-                job.invalid("%s", refused.sentence());
-                yield Optional.empty();
-            }
-        };
+        // An absent start is stored and shown as the time of submission.
+        return ScheduleReader.read(text, zone, now)
+                .orElseReport(refusal -> job.invalid("%s", refusal.message()))
+                .map(schedule -> new Trigger.Scheduled(
+                        text.contains("//") ? schedule.text(Instant.EPOCH) : text, zone, schedule, epsilon));
     }
 
     private static Duration readEpsilon(Cursor job) {
@@ -136,8 +123,14 @@ public final class JobReader {
         return EPSILON;
     }
 
-    /** Words a problem as one message, because Chronos' errors have no list of paths. */
-    public static String message(Problems.Problem problem) {
+    /** Rejects a document for its first problem, because Chronos' errors have no list of paths. */
+    public static Optional<Refusal> firstProblem(Cursor document) {
+        return document.problems().all().stream()
+                .findFirst()
+                .map(problem -> Refusal.of(Kind.MALFORMED, message(problem)));
+    }
+
+    private static String message(Problems.Problem problem) {
         if (problem.path().isEmpty()) {
             return problem.message();
         }

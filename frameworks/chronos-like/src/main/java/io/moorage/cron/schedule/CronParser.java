@@ -1,6 +1,6 @@
 package io.moorage.cron.schedule;
 
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import java.time.Month;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ final class CronParser {
         var line = NAMED.getOrDefault(expression.toLowerCase(Locale.ROOT), expression);
         var parts = standardFields(List.of(line.trim().split("\\s+", -1)));
         if (parts.size() != 5) {
-            return Result.refused(
+            return Result.malformed(
                     "Invalid schedule '%s': expected a cron expression with five fields (minute, hour, day of month, month, day of week), one of %s, or an ISO-8601 repeating interval starting with R.",
                     text, NAMED.keySet().stream().sorted().toList());
         }
@@ -110,7 +110,7 @@ final class CronParser {
         for (int i = 0; i < 5; i++) {
             bits[i] = fields.get(i).bits(parts.get(i));
             if (bits[i] == 0) {
-                return Result.refused(
+                return Result.malformed(
                         "'%s' in '%s' is not a valid %s: use numbers from %d to %d, ranges such as 1-5, comma-separated lists, or steps such as */2.",
                         parts.get(i),
                         text,

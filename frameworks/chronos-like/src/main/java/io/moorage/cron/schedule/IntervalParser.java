@@ -1,6 +1,6 @@
 package io.moorage.cron.schedule;
 
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,26 +32,23 @@ final class IntervalParser {
     static Result<Schedule> parse(String text, Optional<ZoneId> zone, Instant now) {
         var matcher = INTERVAL.matcher(text);
         if (!matcher.matches()) {
-            return Result.refused(
+            return Result.malformed(
                     "Invalid repeating interval '%s': expected R[n]/[start]/period, such as R/2026-01-01T02:30:00Z/P1D or R5//PT1H.",
                     text);
         }
         var start = start(matcher.group(2), zone, now);
         if (start.isEmpty()) {
-            return Result.refused(
+            return Result.malformed(
                     "Invalid start time '%s' in '%s': expected a time in the years %d to %d, such as 2026-01-01T02:30:00Z. The offset and time of day are optional; an empty start means now.",
                     matcher.group(2), text, FIRST_YEAR, LAST_YEAR);
         }
         long repetitions = matcher.group(1).isEmpty() ? RepeatingInterval.FOR_EVER : Long.parseLong(matcher.group(1));
-        return switch (step(matcher.group(3))) {
-            case Result.Refused<RepeatingInterval.Step> refused -> new Result.Refused<>(refused.sentence());
-            case Result.Ok<RepeatingInterval.Step> step ->
-                bounded(new RepeatingInterval(
+        return step(matcher.group(3))
+                .flatMap(step -> bounded(new RepeatingInterval(
                         repetitions,
                         start.get().local().truncatedTo(ChronoUnit.MILLIS),
                         start.get().zone(),
-                        step.value()));
-        };
+                        step)));
     }
 
     private static Result<Schedule> bounded(RepeatingInterval interval) {
@@ -59,7 +56,7 @@ final class IntervalParser {
         var step = interval.step();
         boolean tooShort = step.months() == 0 && step.days() == 0 && step.time().compareTo(PERIOD_MIN) < 0;
         return tooShort && !(once && step.zero())
-                ? Result.refused(
+                ? Result.malformed(
                         "The period '%s' is shorter than %s, the minimum interval between runs.",
                         step.text(), PERIOD_MIN)
                 : new Result.Ok<>(interval);
@@ -80,7 +77,7 @@ final class IntervalParser {
                 // The same sentence as for any other text that is no period.
             }
         }
-        return Result.refused(
+        return Result.malformed(
                 "Invalid period '%s': expected an ISO-8601 duration (P, then years, months, weeks or days, then T and hours, minutes or seconds), such as P1M, PT30M or P1DT12H.",
                 text);
     }

@@ -1,6 +1,6 @@
 package io.moorage.cron.schedule;
 
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ public final class ScheduleReader {
      */
     public static Result<Schedule> read(String text, String zone, Instant now) {
         if (text.length() > LENGTH_MAX) {
-            return Result.refused("The schedule is too long: %d characters (limit %d).", text.length(), LENGTH_MAX);
+            return Result.malformed("The schedule is too long: %d characters (limit %d).", text.length(), LENGTH_MAX);
         }
         var prefixed = ZONE_PREFIX.matcher(text);
         if (!prefixed.matches()) {
@@ -37,13 +37,13 @@ public final class ScheduleReader {
         }
         return zone.isEmpty() || zone.equals(prefixed.group(1))
                 ? read(text, prefixed.group(2), prefixed.group(1), now)
-                : Result.refused("The time zone in '%s' conflicts with 'scheduleTimeZone'. Specify only one.", text);
+                : Result.malformed("The time zone in '%s' conflicts with 'scheduleTimeZone'. Specify only one.", text);
     }
 
     private static Result<Schedule> read(String text, String expression, String zone, Instant now) {
         Optional<ZoneId> found = zone.isEmpty() ? Optional.empty() : zone(zone);
         if (found.isEmpty() && !zone.isEmpty()) {
-            return Result.refused(
+            return Result.malformed(
                     "Unknown time zone '%.60s'. Use a name such as Europe/Berlin or an offset such as +01:00.", zone);
         }
         return text.startsWith("R")

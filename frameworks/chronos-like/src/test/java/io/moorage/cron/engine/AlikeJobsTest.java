@@ -12,7 +12,7 @@ import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;

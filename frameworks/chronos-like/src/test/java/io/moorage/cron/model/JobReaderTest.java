@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerInfo;
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.offer.Sizes;
@@ -161,7 +161,8 @@ class JobReaderTest {
     private static JobDefinition ok(String text) {
         return switch (JobReader.readScheduled(json(text), NOW)) {
             case Result.Ok<JobDefinition> ok -> ok.value();
-            case Result.Refused<JobDefinition> refused -> throw new AssertionError(refused.sentence());
+            case Result.Refused<JobDefinition> refused ->
+                throw new AssertionError(refused.refusal().message());
         };
     }
 
@@ -170,7 +171,7 @@ class JobReaderTest {
     }
 
     private static String sentence(Result<JobDefinition> read) {
-        return ((Result.Refused<JobDefinition>) read).sentence();
+        return ((Result.Refused<JobDefinition>) read).refusal().message();
     }
 
     private static ObjectNode json(String text) {

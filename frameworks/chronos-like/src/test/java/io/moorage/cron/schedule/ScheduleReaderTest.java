@@ -2,7 +2,7 @@ package io.moorage.cron.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -214,14 +214,15 @@ class ScheduleReaderTest {
     private static Schedule ok(String text, String zone) {
         return switch (ScheduleReader.read(text, zone, NOW)) {
             case Result.Ok<Schedule> ok -> ok.value();
-            case Result.Refused<Schedule> refused -> throw new AssertionError(refused.sentence());
+            case Result.Refused<Schedule> refused ->
+                throw new AssertionError(refused.refusal().message());
         };
     }
 
     private static String refusal(String text, String zone) {
         return switch (ScheduleReader.read(text, zone, NOW)) {
             case Result.Ok<Schedule> ok -> throw new AssertionError(text + " was read: " + ok.value());
-            case Result.Refused<Schedule> refused -> refused.sentence();
+            case Result.Refused<Schedule> refused -> refused.refusal().message();
         };
     }
 }

@@ -2,7 +2,7 @@ package io.moorage.cron.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.cron.result.Result;
+import io.moorage.framework.model.Result;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

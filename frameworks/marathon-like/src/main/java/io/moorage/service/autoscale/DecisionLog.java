@@ -2,8 +2,8 @@ package io.moorage.service.autoscale;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.model.AppId;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.state.StateReader;

@@ -1,9 +1,9 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.ProxyLabels;
-import io.moorage.service.model.Refusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +52,7 @@ public final class AddressPolicy {
                 .filter(address -> !kept.contains(address) && foreign().contains(address))
                 .findFirst()
                 .map(address -> Refusal.of(
-                        Refusal.Kind.DUPLICATE,
+                        Refusal.Kind.CONFLICT,
                         "The %s is in use in another role. Choose another one.".formatted(address)));
     }
 

@@ -1,15 +1,15 @@
 package io.moorage.service.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.GroupUpdate;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Refusal.Kind;
-import io.moorage.service.model.Result;
-import io.moorage.service.model.Timestamps;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.Collection;
@@ -33,33 +33,22 @@ public final class Commands {
     public record Change(Instant version, String deploymentId, boolean created) {}
 
     public Result<App> create(Turn turn, JsonNode body, boolean force) {
-        return switch (AppReader.read(body, Optional.empty())) {
-            case Result.Refused<AppDefinition> refused -> new Result.Refused<>(refused.refusal());
-            case Result.Ok<AppDefinition> ok -> {
-                var id = ok.value().id();
-                if (state.app(id).isPresent() || state.quarantined(id)) {
-                    yield refuse(Kind.DUPLICATE, "An app with id [%s] already exists.".formatted(id));
-                }
-                yield switch (changes(turn).want(ok.value()).apply(force)) {
-                    case Result.Ok<Change> started ->
-                        new Result.Ok<>(state.app(id).orElseThrow());
-                    case Result.Refused<Change> refused -> new Result.Refused<>(refused.refusal());
-                };
-            }
-        };
+        return AppReader.read(body, Optional.empty()).flatMap(given -> {
+            var id = given.id();
+            return state.app(id).isPresent() || state.quarantined(id)
+                    ? Result.refused(Kind.CONFLICT, "An app with id [%s] already exists.", id)
+                    : put(turn, given, force).map(change -> state.app(id).orElseThrow());
+        });
     }
 
     /** Changes an app, or makes it. {@code partial}: fields that are absent stay as they are. */
     public Result<Change> update(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        return switch (readUpdate(view(turn), id, body, partial)) {
-            case Result.Refused<AppDefinition> refused -> new Result.Refused<>(refused.refusal());
-            case Result.Ok<AppDefinition> ok -> changes(turn).want(ok.value()).apply(force);
-        };
+        return readUpdate(view(turn), id, body, partial).flatMap(given -> put(turn, given, force));
     }
 
     /** Returns the definition that {@link #update} would store, or its rejection. Changes nothing. */
     public Result<AppDefinition> preview(Turn turn, AppId id, JsonNode body, boolean partial, boolean force) {
-        return preview(turn, readUpdate(view(turn), id, body, partial), force);
+        return readUpdate(view(turn), id, body, partial).flatMap(given -> preview(turn, given, force));
     }
 
     /** Creates or replaces a definition that has already been read. */
@@ -68,14 +57,9 @@ public final class Commands {
     }
 
     /** Returns the definition that {@link #put} would store, or its rejection. */
-    public Result<AppDefinition> preview(Turn turn, Result<AppDefinition> read, boolean force) {
-        if (!(read instanceof Result.Ok<AppDefinition> ok)) {
-            return read;
-        }
-        var change = changes(turn).want(ok.value());
-        return change.validate(force)
-                .<Result<AppDefinition>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(change.definition(ok.value().id())));
+    public Result<AppDefinition> preview(Turn turn, AppDefinition given, boolean force) {
+        var change = changes(turn).want(given);
+        return Result.unless(change.validate(force), () -> change.definition(given.id()));
     }
 
     private Result<AppDefinition> readUpdate(TenantView view, AppId id, JsonNode body, boolean partial) {
@@ -118,7 +102,7 @@ public final class Commands {
 
     private Optional<Refusal> addAll(Turn turn, JointChange changes, JsonNode body, boolean partial, boolean create) {
         if (!body.isArray()) {
-            return Optional.of(Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsarray"))));
+            return Optional.of(Refusals.invalidJson("", "error.expected.jsarray"));
         }
         if (body.size() > AppLimits.APPS_TOGETHER_MAX) {
             return Optional.of(Refusal.of(
@@ -130,7 +114,7 @@ public final class Commands {
             var id = AppId.parse(body.get(i).path("id").asText());
             var current = id.flatMap(view(turn)::app);
             if (!create && id.isPresent() && current.isEmpty()) {
-                return Optional.of(Refusal.noApp(id.get()));
+                return Optional.of(Refusals.noApp(id.get()));
             }
             var read = partial && current.isPresent()
                     ? AppReader.merge(current.get().definition(), body.get(i))
@@ -147,7 +131,7 @@ public final class Commands {
 
     public Result<Change> delete(Turn turn, AppId id, boolean force, boolean wipe) {
         if (!view(turn).ownsId(id) || (state.app(id).isEmpty() && !state.quarantined(id))) {
-            return new Result.Refused<>(Refusal.noApp(id));
+            return new Result.Refused<>(Refusals.noApp(id));
         }
         return changes(turn).wiping(wipe).remove(id).apply(force);
     }
@@ -155,7 +139,7 @@ public final class Commands {
     public Result<Change> restart(Turn turn, AppId id, boolean force) {
         var app = view(turn).app(id);
         if (app.isEmpty()) {
-            return new Result.Refused<>(Refusal.noApp(id));
+            return new Result.Refused<>(Refusals.noApp(id));
         }
         return changes(turn).restart(app.get()).apply(force);
     }
@@ -222,11 +206,10 @@ public final class Commands {
     }
 
     private Result<AppDefinition> storedVersion(TenantView view, App current, String version) {
-        return Timestamps.parse(version)
-                .flatMap(at -> view.version(current.id(), at))
+        return view.version(current.id(), version)
                 .<Result<AppDefinition>>map(app -> new Result.Ok<>(app.definition()))
-                .orElseGet(() -> refuse(
-                        Kind.NOT_FOUND, "App '%s' does not exist in version '%s'".formatted(current.id(), version)));
+                .orElseGet(() -> Result.refused(
+                        Kind.NOT_FOUND, "App '%s' does not exist in version '%s'", current.id(), version));
     }
 
     private TenantView view(Turn turn) {
@@ -235,9 +218,5 @@ public final class Commands {
 
     private JointChange changes(Turn turn) {
         return new JointChange(state, turn);
-    }
-
-    private static <T> Result<T> refuse(Kind kind, String message) {
-        return new Result.Refused<>(Refusal.of(kind, message));
     }
 }

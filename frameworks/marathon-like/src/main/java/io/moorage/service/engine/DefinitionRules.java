@@ -1,8 +1,9 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.Refusal;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.spec.Admission;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,10 +27,10 @@ final class DefinitionRules {
         }
         if (app.instances() > 1) {
             return Optional.of(
-                    Refusal.invalidObject("/instances", "An app with an external volume can have only one instance."));
+                    Refusals.invalidObject("/instances", "An app with an external volume can have only one instance."));
         }
         if (app.lifecycle().upgrade().maximumOverCapacity() > 0) {
-            return Optional.of(Refusal.invalidObject(
+            return Optional.of(Refusals.invalidObject(
                     "/upgradeStrategy/maximumOverCapacity", "Must be 0 for an app with an external volume."));
         }
         return others.filter(other -> !other.id().equals(app.id()))
@@ -38,7 +39,7 @@ final class DefinitionRules {
                         && volumes.stream()
                                 .anyMatch(own -> !own.shared() && own.name().equals(used.name())))
                 .findFirst()
-                .map(used -> Refusal.invalidObject(
+                .map(used -> Refusals.invalidObject(
                         "/container/volumes",
                         "Another app uses volume '%s'. Choose another name, or set 'shared'.".formatted(used.name())));
     }

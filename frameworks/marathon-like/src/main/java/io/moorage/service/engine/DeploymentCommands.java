@@ -1,11 +1,10 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.Deployment.Action;
 import io.moorage.service.engine.Deployment.Step;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Refusal.Kind;
-import io.moorage.service.model.Result;
 import io.moorage.workload.Turn;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,15 +42,17 @@ public final class DeploymentCommands {
         return with(turn, id, deployment -> {
             var canaries = deployment.current().stream().filter(Step::canary).toList();
             if (canaries.isEmpty()) {
-                return refuse(Kind.LOCKED, "Deployment '%s' has no canaries to promote.".formatted(id));
+                return Result.refused(Kind.CONFLICT, "Deployment '%s' has no canaries to promote.", id);
             }
             for (var step : canaries) {
                 var progress = runner.progress(step.appId());
                 if (!force && !progress.reached()) {
-                    return refuse(
-                            Kind.LOCKED,
-                            "Only %d of %d canaries of '%s' are available."
-                                    .formatted(progress.available(), progress.goal(), step.appId()));
+                    return Result.refused(
+                            Kind.CONFLICT,
+                            "Only %d of %d canaries of '%s' are available.",
+                            progress.available(),
+                            progress.goal(),
+                            step.appId());
                 }
             }
             return new Result.Ok<>(runner.resume(deployment.promoted(canaries)));
@@ -68,10 +69,10 @@ public final class DeploymentCommands {
                 if (step.action() == Action.StartApplication) {
                     changes.remove(step.appId());
                 } else if (before.isEmpty()) {
-                    return refuse(
+                    return Result.refused(
                             Kind.INVALID,
-                            "The previous version of app '%s' is no longer available. Submit its definition again."
-                                    .formatted(step.appId()));
+                            "The previous version of app '%s' is no longer available. Submit its definition again.",
+                            step.appId());
                 } else {
                     changes.wantAgain(before.get(), before.get().definition());
                 }
@@ -112,10 +113,6 @@ public final class DeploymentCommands {
         return new TenantView(state, turn)
                 .deployment(id)
                 .map(command)
-                .orElseGet(() -> refuse(Kind.NOT_FOUND, "DeploymentPlan %.60s does not exist".formatted(id)));
-    }
-
-    private static <T> Result<T> refuse(Kind kind, String message) {
-        return new Result.Refused<>(Refusal.of(kind, message));
+                .orElseGet(() -> Result.refused(Kind.NOT_FOUND, "DeploymentPlan %.60s does not exist", id));
     }
 }

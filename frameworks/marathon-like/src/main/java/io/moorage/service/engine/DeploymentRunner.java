@@ -1,12 +1,12 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.Deployment.Action;
 import io.moorage.service.engine.Deployment.Step;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
-import io.moorage.service.model.Result;
 import io.moorage.service.model.Rollout;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;

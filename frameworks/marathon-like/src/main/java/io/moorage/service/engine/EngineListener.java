@@ -1,8 +1,8 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
-import io.moorage.service.model.Refusal;
 import java.time.Instant;
 import java.util.Optional;
 

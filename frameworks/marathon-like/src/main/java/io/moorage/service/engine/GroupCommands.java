@@ -1,5 +1,9 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.Deployment.Step;
 import io.moorage.service.model.AppDefinition;
@@ -7,10 +11,6 @@ import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.GroupPath;
 import io.moorage.service.model.GroupUpdate;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Refusal.Kind;
-import io.moorage.service.model.Result;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.List;
@@ -58,10 +58,10 @@ public final class GroupCommands {
     public Result<Change> create(Turn turn, GroupUpdate group, boolean force) {
         var path = group.path();
         if (tree(turn, path).exists()) {
-            return refuse(Kind.DUPLICATE, "Group %s is already created. Use PUT to change this group.".formatted(path));
+            return Result.refused(Kind.CONFLICT, "Group %s is already created. Use PUT to change this group.", path);
         }
         if (state.app(new AppId(path.value())).isPresent()) {
-            return refuse(Kind.DUPLICATE, "An app with the path %s already exists.".formatted(path));
+            return Result.refused(Kind.CONFLICT, "An app with the path %s already exists.", path);
         }
         return update(turn, group, force);
     }
@@ -78,7 +78,7 @@ public final class GroupCommands {
     public Result<Change> delete(Turn turn, GroupPath group, boolean force, boolean wipe) {
         var tree = tree(turn, group);
         if (!tree.exists()) {
-            return refuse(Kind.NOT_FOUND, "Group '%s' does not exist".formatted(group));
+            return Result.refused(Kind.NOT_FOUND, "Group '%s' does not exist", group);
         }
         var changes = new JointChange(state, turn);
         prune(tree, changes.wiping(wipe), app -> false, path -> false);
@@ -148,9 +148,5 @@ public final class GroupCommands {
 
     private static AppDefinition scaled(AppDefinition app, double factor) {
         return app.withInstances((int) Math.min(AppLimits.INSTANCES_MAX, Math.ceil(app.instances() * factor)));
-    }
-
-    private static Result<Change> refuse(Kind kind, String message) {
-        return new Result.Refused<>(Refusal.of(kind, message));
     }
 }

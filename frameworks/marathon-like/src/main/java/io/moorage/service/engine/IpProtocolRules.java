@@ -1,10 +1,11 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.DockerOptions;
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.service.model.HealthCheckDefinition.Protocol;
-import io.moorage.service.model.Refusal;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.NetworkSpec;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class IpProtocolRules {
         return IntStream.range(0, app.healthChecks().size())
                 .boxed()
                 .flatMap(index -> problem(app.healthChecks().get(index), app).stream()
-                        .map(problem -> Refusal.invalidObject("/healthChecks(%d)".formatted(index), problem)))
+                        .map(problem -> Refusals.invalidObject("/healthChecks(%d)".formatted(index), problem)))
                 .findFirst();
     }
 

@@ -1,6 +1,9 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.Role;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.Deployment.Action;
 import io.moorage.service.engine.Deployment.Step;
@@ -10,9 +13,7 @@ import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.GroupPath;
 import io.moorage.service.model.GroupUpdate;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Refusal.Kind;
-import io.moorage.service.model.Result;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.spec.Admission;
@@ -145,7 +146,7 @@ final class JointChange {
         judge(given, current).ifPresent(this::refuse);
         current.map(App::definition)
                 .filter(old -> old.isPod() != given.isPod())
-                .map(Refusal::taken)
+                .map(Refusals::taken)
                 .ifPresent(this::refuse);
         var others = Stream.concat(state.apps().stream().map(App::id), listed.stream())
                 .flatMap(id -> changes.app(id).stream());
@@ -200,7 +201,7 @@ final class JointChange {
         }
         var role = new Role(group.get().path().value().substring(1));
         if (!named.equals(role) && (given.roles().given().isPresent() || !named.equals(Role.DEFAULT))) {
-            refuse(Refusal.invalidObject(
+            refuse(Refusals.invalidObject(
                     "/role",
                     "Group '%s' enforces role '%s'.".formatted(group.get().path(), role.value())));
         }
@@ -210,7 +211,7 @@ final class JointChange {
     /** Applies the caller's roles and launch policy. Scaling is exempt, so that stored apps stay manageable. */
     private AppDefinition admit(AppDefinition given, Optional<AppDefinition> stored) {
         if (view.foreign(given.id())) {
-            refuse(Refusal.of(Kind.DUPLICATE, Admission.taken(given.id().value())));
+            refuse(Refusal.of(Kind.CONFLICT, Admission.taken(given.id().value())));
         }
         if (stored.isPresent() && !given.differsBeyondCount(stored.get())) {
             return given;
@@ -221,7 +222,7 @@ final class JointChange {
                 .forEach(id -> refuse(Refusal.of(
                         Kind.FORBIDDEN, "Dependency '%s' is in another role. Remove the dependency.".formatted(id))));
         ParameterProblem.find(given.spec(), given.options().process().limits())
-                .ifPresent(problem -> refuse(Refusal.invalidObject(problem.path(), problem.message())));
+                .ifPresent(problem -> refuse(Refusals.invalidObject(problem.path(), problem.message())));
         IpProtocolRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
         admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
@@ -280,7 +281,7 @@ final class JointChange {
         var steps = changes.steps();
         var cycle = changes.cycle();
         if (!cycle.isEmpty()) {
-            refuse(Refusal.invalidObject(
+            refuse(Refusals.invalidObject(
                     "/", "Dependency graph has cyclic dependencies: %.1000s.".formatted(String.join(" -> ", cycle))));
         } else if (changes.groupCount() > AppLimits.APPS_TOGETHER_MAX) {
             refuse(tooMuch("%d groups".formatted(changes.groupCount()), AppLimits.APPS_TOGETHER_MAX));
@@ -289,7 +290,7 @@ final class JointChange {
         } else if (chars > DEFINITIONS_CHARS_MAX) {
             refuse(tooMuch("%d characters of app definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
         }
-        return refusal.<Result<List<Step>>>map(Result.Refused::new).orElseGet(() -> new Result.Ok<>(changes.staged()));
+        return Result.unless(refusal, changes::staged);
     }
 
     /** Returns why {@link #apply} would reject the change, without changing anything. */
@@ -356,7 +357,7 @@ final class JointChange {
     private Optional<Refusal> judge(AppDefinition given, Optional<App> current) {
         if (current.isEmpty() && state.quarantined(given.id())) {
             return Optional.of(Refusal.of(
-                    Kind.DUPLICATE,
+                    Kind.CONFLICT,
                     "The stored record of app '%s' cannot be read. Delete the app first.".formatted(given.id())));
         }
         if (current.isEmpty() && apps >= Commands.APPS_MAX) {
@@ -366,7 +367,7 @@ final class JointChange {
         }
         var role = given.roles().role();
         if (!roles.contains(role) && roles.size() >= RoleUse.ROLES_MAX) {
-            return Optional.of(Refusal.invalidObject("/role", RoleUse.noRoom(role)));
+            return Optional.of(Refusals.invalidObject("/role", RoleUse.noRoom(role)));
         }
         roles.add(role);
         return Optional.empty();
@@ -384,7 +385,7 @@ final class JointChange {
     }
 
     private static Refusal noPort() {
-        return Refusal.invalidObject(
+        return Refusals.invalidObject(
                 "/portDefinitions",
                 "All service ports from %d to %d are in use. Specify a port explicitly."
                         .formatted(ServicePorts.FIRST, ServicePorts.LAST));
@@ -392,7 +393,7 @@ final class JointChange {
 
     private static Refusal locked(Collection<Deployment> locking) {
         return new Refusal(
-                Kind.LOCKED,
+                Kind.CONFLICT,
                 "App is locked by one or more deployments. Override with the option '?force=true'. "
                         + "View details at '/v2/deployments/<DEPLOYMENT_ID>'.",
                 List.of(),

@@ -2,9 +2,10 @@ package io.moorage.service.engine;
 
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
-import io.moorage.service.model.Refusal;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.volume.PersistentVolumes;
 import java.util.Map;
 import java.util.Optional;
@@ -41,14 +42,14 @@ final class ResidentRules {
     static Optional<Refusal> check(AppDefinition app, Optional<App> current) {
         var before = current.map(App::definition).orElse(app);
         if (!before.options().persistentVolumes().equals(app.options().persistentVolumes())) {
-            return Optional.of(Refusal.invalidObject(
+            return Optional.of(Refusals.invalidObject(
                     "/", "Persistent volumes cannot be added, changed or removed. Use a new ID."));
         }
         if (!app.resident()) {
             return Optional.empty();
         }
         if (app.roles().role().equals(Role.DEFAULT)) {
-            return Optional.of(Refusal.invalidObject("/role", "Persistent volumes need a role other than '*'."));
+            return Optional.of(Refusals.invalidObject("/role", "Persistent volumes need a role other than '*'."));
         }
         if (app.autoscale().map(Autoscale::maxInstances).orElse(0) > INSTANCES_MAX) {
             return tooMany("/autoscale/maxInstances");
@@ -60,11 +61,11 @@ final class ResidentRules {
                 .filter(field ->
                         !field.getValue().apply(before).equals(field.getValue().apply(app)))
                 .findFirst()
-                .map(field -> Refusal.invalidObject(field.getKey(), "Cannot be changed with persistent volumes."));
+                .map(field -> Refusals.invalidObject(field.getKey(), "Cannot be changed with persistent volumes."));
     }
 
     private static Optional<Refusal> tooMany(String path) {
         return Optional.of(
-                Refusal.invalidObject(path, "Must be at most %d with persistent volumes.".formatted(INSTANCES_MAX)));
+                Refusals.invalidObject(path, "Must be at most %d with persistent volumes.".formatted(INSTANCES_MAX)));
     }
 }

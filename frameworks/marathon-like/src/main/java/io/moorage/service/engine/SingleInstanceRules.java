@@ -1,8 +1,9 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
-import io.moorage.service.model.Refusal;
+import io.moorage.service.model.Refusals;
 import java.util.Optional;
 
 /** The rules for an app whose label {@value #LABEL} is true. They exclude every setting that runs a second instance. */
@@ -37,6 +38,6 @@ final class SingleInstanceRules {
     }
 
     private static Optional<Refusal> reject(String path, String rule) {
-        return Optional.of(Refusal.invalidObject(path, "An app with the label %s %s.".formatted(LABEL, rule)));
+        return Optional.of(Refusals.invalidObject(path, "An app with the label %s %s.".formatted(LABEL, rule)));
     }
 }

@@ -20,8 +20,6 @@ import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.GroupPath;
-import io.moorage.service.model.PodReader;
-import io.moorage.service.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Backoff;
 import java.time.Duration;
@@ -66,15 +64,8 @@ final class StateCodec {
     }
 
     private static AppDefinition readDefinition(JsonNode json) {
-        return switch (json.has("containers")
-                ? PodReader.read(json, Optional.empty())
-                : AppReader.read(json, Optional.empty())) {
-            case Result.Ok<AppDefinition>(var pod) when pod.isPod() -> withServicePorts(pod, json.path("servicePorts"));
-            case Result.Ok<AppDefinition> ok -> ok.value();
-            case Result.Refused<AppDefinition> refused ->
-                throw new IllegalArgumentException(
-                        refused.refusal().message() + refused.refusal().details());
-        };
+        var definition = AppReader.readAppOrPod(json).orElseThrow();
+        return definition.isPod() ? withServicePorts(definition, json.path("servicePorts")) : definition;
     }
 
     private static AppDefinition withServicePorts(AppDefinition pod, JsonNode numbers) {

@@ -1,8 +1,8 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
-import io.moorage.service.model.Timestamps;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;

@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
@@ -40,6 +41,11 @@ public final class TenantView {
     /** Returns a version, unless it dates from a time when the app was in another tenant's role. */
     public Optional<App> version(AppId id, Instant version) {
         return state.version(id, version).filter(this::owns);
+    }
+
+    /** Returns the version that a request names, or empty if the text is not a time. */
+    public Optional<App> version(AppId id, String version) {
+        return Timestamps.parse(version).flatMap(at -> version(id, at));
     }
 
     public List<Instance> instances() {

@@ -2,7 +2,7 @@ package io.moorage.service.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
-import io.moorage.service.model.Timestamps;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.ArrayDeque;

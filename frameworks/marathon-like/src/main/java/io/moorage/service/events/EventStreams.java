@@ -5,7 +5,7 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.tenancy.Requester;
-import io.moorage.service.model.Timestamps;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;

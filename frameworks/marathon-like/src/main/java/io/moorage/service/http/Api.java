@@ -1,22 +1,20 @@
 package io.moorage.service.http;
 
-import io.moorage.api.scheduler.Request;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+
 import io.moorage.api.scheduler.Response;
-import io.moorage.service.engine.App;
+import io.moorage.framework.http.HttpApi;
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.engine.TenantView;
-import io.moorage.service.model.Refusal;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Sends each request to its routes. Answers to changes are in the batch of their puts, so they leave after the commit. */
-public final class Api {
+/** Marathon's API and its extensions. */
+public final class Api extends HttpApi {
     public static final List<String> PATH_PREFIXES = List.of("/v2", "/ping");
 
     private final AppRoutes apps;
@@ -27,7 +25,6 @@ public final class Api {
     private final HistoryRoutes history;
     private final DeploymentRoutes deployments;
     private final InfoRoutes info;
-    private final DryRunRoute dryRun;
     private final DefinitionRoutes definitions;
     private final StatusRoutes status;
 
@@ -41,28 +38,23 @@ public final class Api {
         history = new HistoryRoutes(engine);
         deployments = new DeploymentRoutes(engine);
         info = new InfoRoutes(engine, config);
-        dryRun = new DryRunRoute(engine);
         definitions = new DefinitionRoutes(engine);
         status = new StatusRoutes(engine);
     }
 
-    public Response handle(Turn turn, Request request) {
-        var call = Call.of(request);
+    @Override
+    protected Response route(Turn turn, Call call) {
         var segments = call.segments();
         if (segments.equals(List.of("ping"))) {
             return info.ping(call);
         }
         if (segments.size() < 2 || !segments.get(0).equals("v2")) {
-            return unknown(call);
+            throw unknownEndpoint();
         }
         var rest = segments.subList(2, segments.size());
         return switch (segments.get(1)) {
             case "apps" -> handleApps(turn, call, rest);
             case "pods" -> pods.handle(turn, call, rest);
-            case "plugins" ->
-                rest.isEmpty() && call.method().equals("GET")
-                        ? Answer.json(200, JsonText.object().set("plugins", JsonText.array()))
-                        : unknown(call);
             case "tasks" -> tasks.handleAll(turn, call, rest);
             case "queue" -> queue.handle(turn, call, rest);
             case "groups" -> groups.handle(turn, call, rest);
@@ -72,10 +64,21 @@ public final class Api {
             case "history" -> history.history(turn, call, rest);
             case "rollback" -> history.rollBack(turn, call, rest);
             case "deployments" -> deployments.handle(turn, call, rest);
-            case "dry-run" -> rest.isEmpty() ? dryRun.handle(turn, call) : unknown(call);
-            case "info" -> rest.isEmpty() && call.method().equals("GET") ? info.info() : unknown(call);
-            case "leader" -> rest.isEmpty() ? info.leader(call) : unknown(call);
-            default -> unknown(call);
+            default -> handleSingle(turn, call, String.join("/", call.rest()));
+        };
+    }
+
+    /** Serves the resources that have nothing below them. */
+    private Response handleSingle(Turn turn, Call call, String resource) {
+        boolean get = call.method().equals("GET");
+        return switch (resource) {
+            case "dry-run" -> definitions.dryRun(turn, call);
+            case "leader" -> info.leader(call);
+            case String name when get && name.equals("info") -> info.info();
+            case String name
+            when get && name.equals("plugins") ->
+                Answer.json(200, JsonText.object().set("plugins", JsonText.array()));
+            default -> throw unknownEndpoint();
         };
     }
 
@@ -103,26 +106,18 @@ public final class Api {
         return last.equals("*") ? apps.below(turn, call, path.subList(0, size - 1)) : apps.handleOne(turn, call, path);
     }
 
-    static Response withAppOrPod(TenantView view, List<String> path, Function<App, Response> then) {
-        return AppRoutes.withId(
-                path, id -> view.app(id).map(then).orElseGet(() -> MarathonAnswer.refused(Refusal.noApp(id))));
+    @Override
+    protected String unknownEndpointMessage(Call call) {
+        return "No such endpoint: %s %s".formatted(call.method(), call.path());
     }
 
-    static Response only(String method, Call call, Supplier<Response> then) {
-        return call.method().equals(method) ? then.get() : method(call, method);
+    @Override
+    protected String wrongMethodMessage(Call call, String allowed) {
+        return "%s is not allowed on %s; use %s".formatted(call.method(), call.path(), allowed);
     }
 
-    static Response unknown(Call call) {
-        return Answer.message(
-                404,
-                "No such endpoint: %s %s"
-                        .formatted(call.method(), call.request().path()));
-    }
-
-    static Response method(Call call, String allowed) {
-        return Answer.message(
-                405,
-                "%s is not allowed on %s; use %s"
-                        .formatted(call.method(), call.request().path(), allowed));
+    @Override
+    protected Response errorResponse(Refusal refusal) {
+        return MarathonAnswer.refused(refusal);
     }
 }

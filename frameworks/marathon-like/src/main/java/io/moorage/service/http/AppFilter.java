@@ -1,8 +1,9 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.reject;
+
+import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.service.model.AppDefinition;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Result;
 import io.moorage.workload.http.Call;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,21 +22,17 @@ record AppFilter(Optional<String> id, Optional<String> cmd, List<Predicate<Map<S
     private static final Pattern EXISTENCE = Pattern.compile("[^\\s=!,()]+");
     private static final int SELECTOR_LENGTH_MAX = 1024;
 
-    static Result<AppFilter> of(Call call) {
+    static AppFilter of(Call call) {
         var labels = new ArrayList<Predicate<Map<String, String>>>();
         var selector = call.parameter("label").orElse("");
         if (selector.length() > SELECTOR_LENGTH_MAX) {
-            return refused(selector);
+            throw invalid(selector);
         }
         // A comma inside parentheses separates values, not conditions.
         for (var part : selector.isBlank() ? new String[0] : selector.split(",(?![^(]*\\))", -1)) {
-            var condition = condition(part.strip());
-            if (condition.isEmpty()) {
-                return refused(part);
-            }
-            labels.add(condition.get());
+            labels.add(condition(part.strip()).orElseThrow(() -> invalid(part)));
         }
-        return new Result.Ok<>(new AppFilter(call.parameter("id"), call.parameter("cmd"), labels));
+        return new AppFilter(call.parameter("id"), call.parameter("cmd"), labels);
     }
 
     boolean accepts(AppDefinition app) {
@@ -69,10 +66,10 @@ record AppFilter(Optional<String> id, Optional<String> cmd, List<Predicate<Map<S
         return EXISTENCE.matcher(text).matches() ? Optional.of(labels -> labels.containsKey(text)) : Optional.empty();
     }
 
-    private static Result<AppFilter> refused(String part) {
-        return new Result.Refused<>(Refusal.of(
-                Refusal.Kind.MALFORMED,
+    private static RuntimeException invalid(String part) {
+        return reject(
+                Kind.MALFORMED,
                 "Invalid label selector '%.60s'; use 'a==b', 'a!=b', 'a in (b,c)', 'a notin (b,c)' or 'a'"
-                        .formatted(part)));
+                        .formatted(part));
     }
 }

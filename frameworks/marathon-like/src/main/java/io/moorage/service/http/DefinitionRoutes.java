@@ -1,15 +1,20 @@
 package io.moorage.service.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.service.http.MarathonCall.appId;
+import static io.moorage.service.http.MarathonCall.appOrPod;
+import static io.moorage.service.http.MarathonCall.body;
+import static io.moorage.service.http.MarathonCall.force;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
-import io.moorage.service.model.PodReader;
-import io.moorage.service.model.Result;
-import io.moorage.service.model.Timestamps;
+import io.moorage.service.model.RetainedFields;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -18,42 +23,51 @@ import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Optional;
 
-/** The extension {@code /v2/definition}, which reads and replaces apps and pods without losing concurrent changes. */
+/** The extensions {@code /v2/definition} and {@code /v2/dry-run}, with which clients edit and validate definitions. */
 record DefinitionRoutes(ServiceEngine engine) {
-
+    /** Reads or replaces an app or pod without losing concurrent changes. */
     Response handle(Turn turn, Call call, List<String> path) {
-        return path.isEmpty()
-                ? Api.only("POST", call, () -> AppRoutes.withBody(call, body -> store(turn, call, body)))
-                : Api.only("GET", call, () -> Api.withAppOrPod(engine.view(turn), path, app -> read(turn, call, app)));
+        requireMethod(call, path.isEmpty() ? "POST" : "GET");
+        return path.isEmpty() ? store(turn, call) : read(turn, call, appOrPod(engine.view(turn), path));
     }
 
     private Response read(Turn turn, Call call, App app) {
         var version = call.parameter("version");
-        var found = version.isEmpty()
-                ? Optional.of(app)
-                : version.flatMap(Timestamps::parse)
-                        .flatMap(at -> engine.view(turn).version(app.id(), at));
+        var found = version.isEmpty() ? Optional.of(app) : engine.view(turn).version(app.id(), version.get());
         return found.map(one -> Answer.json(200, Revision.describe(AppWriter.write(one.definition()))))
                 .orElseGet(() ->
                         Answer.message(404, "'%s' has no version '%.60s'.".formatted(app.id(), version.orElseThrow())));
     }
 
-    private Response store(Turn turn, Call call, JsonNode body) {
-        var read = body.has("containers")
-                ? PodReader.read(body, Optional.empty())
-                : AppReader.read(body, Optional.empty());
-        return PodRoutes.ifOk(read, given -> {
-            var stored = engine.view(turn).app(given.id()).map(app -> AppWriter.write(app.definition()));
-            return Revision.conflict(call, given.id().value(), stored).orElseGet(() -> apply(turn, call, given));
-        });
+    private Response store(Turn turn, Call call) {
+        var given = require(AppReader.readAppOrPod(body(call)));
+        var stored = engine.view(turn).app(given.id()).map(app -> AppWriter.write(app.definition()));
+        return Revision.conflict(call, given.id().value(), stored).orElseGet(() -> apply(turn, call, given));
     }
 
     private Response apply(Turn turn, Call call, AppDefinition given) {
-        boolean force = call.flag("force", false);
-        return call.flag("dryRun", false)
-                ? PodRoutes.ifOk(
-                        engine.commands().preview(turn, new Result.Ok<>(given), force),
-                        after -> Answer.json(200, JsonText.object().set("definition", AppWriter.write(after))))
-                : AppRoutes.change(engine.commands().put(turn, given, force));
+        if (call.flag("dryRun", false)) {
+            var after = require(engine.commands().preview(turn, given, force(call)));
+            return Answer.json(200, JsonText.object().set("definition", AppWriter.write(after)));
+        }
+        return MarathonAnswer.changed(engine.commands().put(turn, given, force(call)));
+    }
+
+    /** Validates an app. This has its own path, because an older master would ignore a parameter and store the app. */
+    Response dryRun(Turn turn, Call call) {
+        requireMethod(call, "POST");
+        var body = body(call);
+        var id = appId(List.of(body.path("id").asText().replaceFirst("^/", "")));
+        boolean partial = call.flag("partialUpdate", true);
+        var after = require(engine.commands().preview(turn, id, body, partial, force(call)));
+        var json = JsonText.object();
+        var current = engine.state().app(id);
+        current.ifPresent(app -> json.set("before", AppWriter.write(app.definition())));
+        json.set("after", AppWriter.write(after));
+        var retained = json.putArray("retained");
+        if (partial && current.isPresent()) {
+            RetainedFields.of(after, (ObjectNode) body, turn.caller()).forEach(retained::add);
+        }
+        return Answer.json(200, json);
     }
 }

@@ -3,11 +3,11 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.CheckStatus;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.Deployment;
 import io.moorage.service.engine.Deployment.Step;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppId;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ExitStatus;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.Explanation;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.Verdict;
 import java.util.Map;

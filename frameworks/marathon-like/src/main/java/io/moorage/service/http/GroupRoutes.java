@@ -1,20 +1,24 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.wrongMethod;
+import static io.moorage.service.http.MarathonCall.body;
+import static io.moorage.service.http.MarathonCall.force;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
+import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.App;
-import io.moorage.service.engine.Commands.Change;
-import io.moorage.service.engine.Deployment.Step;
 import io.moorage.service.engine.Group;
 import io.moorage.service.engine.GroupTree;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.GroupPath;
 import io.moorage.service.model.GroupReader;
 import io.moorage.service.model.GroupUpdate;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Result;
-import io.moorage.service.model.Timestamps;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -23,40 +27,26 @@ import io.moorage.workload.json.LazyJson;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** {@code /v2/groups}: apps as the tree that their ids make. */
-final class GroupRoutes {
-    private static final String LOCATION = "/v2/groups";
-
-    private final ServiceEngine engine;
-
-    GroupRoutes(ServiceEngine engine) {
-        this.engine = engine;
-    }
+record GroupRoutes(ServiceEngine engine) {
 
     Response handle(Turn turn, Call call, List<String> path) {
         if (call.method().equals("GET")) {
             return get(turn, call, path);
         }
-        var group = resolve(path);
-        if (group.isEmpty()) {
-            return MarathonAnswer.refused(noGroup(String.join("/", path)));
-        }
-        boolean force = call.flag("force", false);
+        var group = resolve(path).orElseThrow(() -> noGroup(String.join("/", path)));
         return switch (call.method()) {
-            case "PATCH" -> withGroup(call, group.get(), update -> patch(turn, update));
-            case "POST" -> withGroup(call, group.get(), update -> create(turn, update, force));
+            case "PATCH" -> patch(turn, read(call, group));
+            case "POST" -> create(turn, read(call, group), force(call));
             case "PUT" ->
-                withGroup(
-                        call,
-                        group.get(),
-                        update -> call.flag("dryRun", false)
-                                ? plan(turn, update)
-                                : AppRoutes.together(engine.groups().update(turn, update, force)));
+                call.flag("dryRun", false)
+                        ? MarathonAnswer.steps(engine.groups().plan(turn, read(call, group)))
+                        : MarathonAnswer.changedTogether(engine.groups().update(turn, read(call, group), force(call)));
             case "DELETE" ->
-                AppRoutes.together(engine.groups().delete(turn, group.get(), force, call.flag("wipe", false)));
-            default -> Api.method(call, "GET, POST, PUT, PATCH or DELETE");
+                MarathonAnswer.changedTogether(
+                        engine.groups().delete(turn, group, force(call), call.flag("wipe", false)));
+            default -> throw wrongMethod("GET, POST, PUT, PATCH or DELETE");
         };
     }
 
@@ -73,25 +63,19 @@ final class GroupRoutes {
             json = find(turn, path.subList(0, size - 1))
                     .map(tree -> apps(writer, call, tree.apps().values()));
         } else if (json.isEmpty() && path.getLast().equals("versions")) {
-            json = find(turn, path.subList(0, size - 1)).map(tree -> versions(turn, tree.path()));
+            json = find(turn, path.subList(0, size - 1))
+                    .map(tree -> MarathonAnswer.versions(engine.groups().versions(turn, tree.path())));
         } else if (json.isEmpty() && size >= 2 && path.get(size - 2).equals("versions")) {
             json = resolve(path.subList(0, size - 2))
                     .flatMap(group -> Timestamps.parse(path.getLast())
                             .flatMap(at -> engine.groups().version(turn, group, at)))
                     .map(tree -> write(writer, call, tree));
         }
-        return json.map(found -> Answer.json(200, found))
-                .orElseGet(() -> MarathonAnswer.refused(noGroup(String.join("/", path))));
+        return Answer.json(200, json.orElseThrow(() -> noGroup(String.join("/", path))));
     }
 
     private Optional<GroupTree> find(Turn turn, List<String> path) {
         return resolve(path).map(group -> engine.groups().tree(turn, group)).filter(GroupTree::exists);
-    }
-
-    private JsonNode versions(Turn turn, GroupPath group) {
-        var json = JsonText.object().arrayNode();
-        engine.groups().versions(turn, group).forEach(version -> json.add(Timestamps.print(version)));
-        return json;
     }
 
     private static JsonNode apps(AppJson writer, Call call, Collection<App> apps) {
@@ -125,13 +109,13 @@ final class GroupRoutes {
 
     private Response patch(Turn turn, GroupUpdate update) {
         if (!engine.groups().tree(turn, update.path()).exists()) {
-            return MarathonAnswer.refused(noGroup(update.path().value().substring(1)));
+            throw noGroup(update.path().value().substring(1));
         }
         if (update.changesMembers()) {
-            return MarathonAnswer.refused(
-                    Refusal.invalidObject("/", "PATCH changes only a group's settings. Use PUT for its members."));
+            throw reject(
+                    Refusals.invalidObject("/", "PATCH changes only a group's settings. Use PUT for its members."));
         }
-        return AppRoutes.together(engine.groups().update(turn, update, false));
+        return MarathonAnswer.changedTogether(engine.groups().update(turn, update, false));
     }
 
     /** Without any wish both; what is wished of apps implies them. */
@@ -141,39 +125,18 @@ final class GroupRoutes {
     }
 
     private Response create(Turn turn, GroupUpdate group, boolean force) {
-        return switch (engine.groups().create(turn, group, force)) {
-            case Result.Ok<Change> ok ->
-                MarathonAnswer.created(
-                        MarathonAnswer.version(ok.value()),
-                        ok.value().deploymentId(),
-                        LOCATION + group.path().value());
-            case Result.Refused<Change> refused -> MarathonAnswer.refused(refused.refusal());
-        };
+        var change = require(engine.groups().create(turn, group, force));
+        return MarathonAnswer.created(
+                MarathonAnswer.version(change),
+                change.deploymentId(),
+                "/v2/groups" + group.path().value());
     }
 
-    private Response plan(Turn turn, GroupUpdate group) {
-        return steps(engine.groups().plan(turn, group));
+    private static GroupUpdate read(Call call, GroupPath path) {
+        return require(GroupReader.read(body(call), path));
     }
 
-    static Response steps(Result<List<Step>> plan) {
-        return switch (plan) {
-            case Result.Ok<List<Step>> ok -> {
-                var json = JsonText.object();
-                DeploymentJson.steps(json, ok.value());
-                yield Answer.json(200, json);
-            }
-            case Result.Refused<List<Step>> refused -> MarathonAnswer.refused(refused.refusal());
-        };
-    }
-
-    private static Response withGroup(Call call, GroupPath path, Function<GroupUpdate, Response> then) {
-        return AppRoutes.withBody(call, body -> switch (GroupReader.read(body, path)) {
-            case Result.Ok<GroupUpdate> ok -> then.apply(ok.value());
-            case Result.Refused<GroupUpdate> refused -> MarathonAnswer.refused(refused.refusal());
-        });
-    }
-
-    private static Refusal noGroup(String path) {
-        return Refusal.of(Refusal.Kind.NOT_FOUND, "Group '/%.200s' does not exist".formatted(path));
+    private static RuntimeException noGroup(String path) {
+        return reject(Kind.NOT_FOUND, "Group '/%.200s' does not exist".formatted(path));
     }
 }

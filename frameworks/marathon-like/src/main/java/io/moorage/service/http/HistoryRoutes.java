@@ -1,30 +1,27 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.service.http.MarathonCall.appOrPod;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
-import io.moorage.service.engine.App;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppWriter;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The extensions {@code GET /v2/history/APP} and {@code POST /v2/rollback/APP}. */
 record HistoryRoutes(ServiceEngine engine) {
     Response history(Turn turn, Call call, List<String> path) {
-        return call.method().equals("GET")
-                ? withApp(turn, path, app -> history(turn, app, call.flag("definitions", true)))
-                : Api.method(call, "GET");
-    }
-
-    private Response history(Turn turn, App app, boolean definitions) {
+        requireMethod(call, "GET");
+        var app = appOrPod(engine.view(turn), path);
         var json = JsonText.object().put("id", app.id().value());
         engine.deployments()
                 .rollbackTarget(turn, app)
@@ -40,7 +37,7 @@ record HistoryRoutes(ServiceEngine engine) {
                 entry.set("definition", AppWriter.write(earlier.definition()));
             });
         }
-        if (!definitions) {
+        if (!call.flag("definitions", true)) {
             replaceDefinitionsWithChanges(versions);
         }
         return Answer.json(200, json);
@@ -61,27 +58,16 @@ record HistoryRoutes(ServiceEngine engine) {
     }
 
     Response rollBack(Turn turn, Call call, List<String> path) {
-        if (!call.method().equals("POST")) {
-            return Api.method(call, "POST");
-        }
+        requireMethod(call, "POST");
+        var app = appOrPod(engine.view(turn), path);
         var named = call.parameters("version").stream().findFirst();
-        return withApp(turn, path, app -> {
-            var target = named.isPresent()
-                    ? named.flatMap(Timestamps::parse)
-                            .flatMap(version -> engine.view(turn).version(app.id(), version))
-                    : engine.deployments().rollbackTarget(turn, app);
-            return target.map(earlier -> AppRoutes.together(engine.deployments().rollBack(turn, app, earlier)))
-                    .orElseGet(() -> Answer.message(
-                            404,
-                            "App '%s' has no %s to roll back to."
-                                    .formatted(
-                                            app.id(),
-                                            named.map("version '%.60s'"::formatted)
-                                                    .orElse("earlier configuration"))));
-        });
-    }
-
-    private Response withApp(Turn turn, List<String> path, Function<App, Response> then) {
-        return Api.withAppOrPod(engine.view(turn), path, then);
+        var target = named.isPresent()
+                ? engine.view(turn).version(app.id(), named.get())
+                : engine.deployments().rollbackTarget(turn, app);
+        if (target.isEmpty()) {
+            var wanted = named.map("version '%.60s'"::formatted).orElse("earlier configuration");
+            return Answer.message(404, "App '%s' has no %s to roll back to.".formatted(app.id(), wanted));
+        }
+        return MarathonAnswer.changedTogether(engine.deployments().rollBack(turn, app, target.get()));
     }
 }

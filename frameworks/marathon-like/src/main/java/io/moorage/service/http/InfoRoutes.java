@@ -1,5 +1,7 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.wrongMethod;
+
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Response;
@@ -23,7 +25,7 @@ final class InfoRoutes {
 
     Response ping(Call call) {
         if (!call.method().equals("GET") && !call.method().equals("HEAD")) {
-            return Api.method(call, "GET");
+            throw wrongMethod("GET");
         }
         var accept = call.request().headers().getOrDefault("accept", "");
         if (accept.startsWith("application/json")) {
@@ -41,7 +43,7 @@ final class InfoRoutes {
                         501,
                         "Cannot make leader '%s' step down: the service framework does not control the master that hosts it. Restart that master to cause an election."
                                 .formatted(leaderAddress()));
-            default -> Api.method(call, "GET");
+            default -> throw wrongMethod("GET");
         };
     }
 

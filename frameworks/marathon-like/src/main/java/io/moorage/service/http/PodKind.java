@@ -3,10 +3,8 @@ package io.moorage.service.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.PodReader;
-import io.moorage.service.model.Result;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
@@ -25,10 +23,9 @@ public final class PodKind extends ServiceKind {
     @Override
     public Runnable prepare(Change change, Cursor definition) {
         var pod = fields(definition);
-        if (engine.commands().preview(change.turn(), PodReader.read(pod, Optional.empty()), change.force())
-                instanceof Result.Refused<AppDefinition> refused) {
-            throw new RejectedException(MarathonAnswer.refused(refused.refusal()));
-        }
+        PodReader.read(pod, Optional.empty())
+                .flatMap(given -> engine.commands().preview(change.turn(), given, change.force()))
+                .orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
         return () -> put(change, pod);
     }
 

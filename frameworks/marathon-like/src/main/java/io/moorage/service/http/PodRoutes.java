@@ -1,6 +1,13 @@
 package io.moorage.service.http;
 
-import static io.moorage.service.http.Api.only;
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.require;
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+import static io.moorage.framework.http.Routes.wrongMethod;
+import static io.moorage.service.http.MarathonCall.appId;
+import static io.moorage.service.http.MarathonCall.body;
+import static io.moorage.service.http.MarathonCall.force;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -11,9 +18,7 @@ import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.PodReader;
-import io.moorage.service.model.Refusal;
-import io.moorage.service.model.Result;
-import io.moorage.service.model.Timestamps;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -33,23 +38,23 @@ record PodRoutes(ServiceEngine engine) {
             return switch (call.method()) {
                 case "HEAD" -> Answer.empty(200);
                 case "GET" -> list(turn, AppJson::definition);
-                case "POST" -> AppRoutes.withBody(call, body -> store(turn, call, body, Optional.empty()));
-                default -> Api.method(call, "GET, HEAD or POST");
+                case "POST" -> store(turn, call, Optional.empty());
+                default -> throw wrongMethod("GET, HEAD or POST");
             };
         }
         if (path.equals(List.of("::status"))) {
-            return only("GET", call, () -> list(turn, pod -> new PodStatusJson(engine, turn, pod).status()));
+            requireMethod(call, "GET");
+            return list(turn, pod -> new PodStatusJson(engine, turn, pod).status());
         }
         var parts = String.join("/", path).split("::", 2);
-        return AppRoutes.withId(List.of(parts[0]), id -> {
-            if (parts.length == 1 && call.method().equals("PUT")) {
-                return AppRoutes.withBody(call, body -> store(turn, call, body, Optional.of(id)));
-            }
-            return engine.view(turn)
-                    .app(id, true)
-                    .map(pod -> parts.length == 1 ? one(turn, call, pod) : subresource(turn, call, pod, parts[1]))
-                    .orElseGet(() -> Answer.message(404, "Pod '%s' does not exist".formatted(id)));
-        });
+        var id = appId(List.of(parts[0]));
+        if (parts.length == 1 && call.method().equals("PUT")) {
+            return store(turn, call, Optional.of(id));
+        }
+        return engine.view(turn)
+                .app(id, true)
+                .map(pod -> parts.length == 1 ? one(turn, call, pod) : subresource(turn, call, pod, parts[1]))
+                .orElseGet(() -> Answer.message(404, "Pod '%s' does not exist".formatted(id)));
     }
 
     private Response list(Turn turn, Function<App, ObjectNode> writer) {
@@ -58,7 +63,8 @@ record PodRoutes(ServiceEngine engine) {
         return Answer.json(200, list);
     }
 
-    private Response store(Turn turn, Call call, JsonNode body, Optional<AppId> pathId) {
+    private Response store(Turn turn, Call call, Optional<AppId> pathId) {
+        var body = body(call);
         var named = AppId.parse(body.path("id").asText(""));
         if (pathId.isPresent() && named.isPresent() && !named.equals(pathId)) {
             return Answer.message(
@@ -66,66 +72,72 @@ record PodRoutes(ServiceEngine engine) {
         }
         var existing = named.flatMap(engine.view(turn)::app);
         if (pathId.isEmpty() && existing.isPresent()) {
-            return MarathonAnswer.refused(Refusal.taken(existing.get().definition()));
+            throw reject(Refusals.taken(existing.get().definition()));
         }
-        return ifOk(
-                PodReader.read(body, pathId),
-                pod -> ifOk(engine.commands().put(turn, pod, call.flag("force", false)), change -> {
-                    var json = AppJson.definition(engine.state().app(pod.id()).orElseThrow());
-                    return pathId.isEmpty()
-                            ? MarathonAnswer.created(json, change.deploymentId(), "/v2/pods" + pod.id())
-                            : Answer.json(200, json, Map.of(MarathonAnswer.DEPLOYMENT_HEADER, change.deploymentId()));
-                }));
+        var pod = require(PodReader.read(body, pathId));
+        var deploymentId =
+                require(engine.commands().put(turn, pod, force(call))).deploymentId();
+        var json = AppJson.definition(engine.state().app(pod.id()).orElseThrow());
+        return pathId.isEmpty()
+                ? MarathonAnswer.created(json, deploymentId, "/v2/pods" + pod.id())
+                : Answer.json(200, json, Map.of(MarathonAnswer.DEPLOYMENT_HEADER, deploymentId));
     }
 
     private Response one(Turn turn, Call call, App pod) {
         return switch (call.method()) {
             case "GET" -> Answer.json(200, AppJson.definition(pod));
-            case "DELETE" ->
-                ifOk(
-                        engine.commands().delete(turn, pod.id(), call.flag("force", false), call.flag("wipe", false)),
-                        change -> new Response(
-                                202, Map.of(MarathonAnswer.DEPLOYMENT_HEADER, change.deploymentId()), Blob.EMPTY));
-            default -> Api.method(call, "GET, PUT or DELETE");
+            case "DELETE" -> {
+                var change = require(engine.commands().delete(turn, pod.id(), force(call), call.flag("wipe", false)));
+                yield new Response(202, Map.of(MarathonAnswer.DEPLOYMENT_HEADER, change.deploymentId()), Blob.EMPTY);
+            }
+            default -> throw wrongMethod("GET, PUT or DELETE");
         };
     }
 
     private Response subresource(Turn turn, Call call, App pod, String path) {
         var parts = path.split("/", 2);
-        return switch (parts.length == 1 ? path : parts[0] + "/") {
-            case "status" -> only("GET", call, () -> Answer.json(200, new PodStatusJson(engine, turn, pod).status()));
-            case "restart" ->
-                only(
-                        "POST",
-                        call,
-                        () -> AppRoutes.change(engine.commands().restart(turn, pod.id(), call.flag("force", false))));
-            case "versions" -> only("GET", call, () -> versions(pod));
-            case "versions/" -> only("GET", call, () -> version(turn, pod, parts[1]));
-            case "instances" ->
-                only("DELETE", call, () -> AppRoutes.withBody(call, body -> killListed(turn, call, pod, body)));
-            case "instances/" ->
-                only("DELETE", call, () -> {
-                    var killed = kill(turn, call, pod, Set.of(parts[1]));
-                    return killed.isEmpty()
-                            ? Answer.message(404, "Task '%.255s' does not exist".formatted(parts[1]))
-                            : Answer.json(200, killed.get(0));
-                });
-            default -> Api.unknown(call);
+        if (parts.length == 2 && !Set.of("versions", "instances").contains(parts[0])) {
+            throw unknownEndpoint();
+        }
+        return switch (parts[0]) {
+            case "status" -> {
+                requireMethod(call, "GET");
+                yield Answer.json(200, new PodStatusJson(engine, turn, pod).status());
+            }
+            case "restart" -> {
+                requireMethod(call, "POST");
+                yield MarathonAnswer.changed(engine.commands().restart(turn, pod.id(), force(call)));
+            }
+            case "versions" -> {
+                requireMethod(call, "GET");
+                yield parts.length == 1 ? versions(pod) : version(turn, pod, parts[1]);
+            }
+            case "instances" -> {
+                requireMethod(call, "DELETE");
+                yield parts.length == 1 ? killListed(turn, call, pod, body(call)) : killOne(turn, call, pod, parts[1]);
+            }
+            default -> throw unknownEndpoint();
         };
     }
 
     private Response versions(App pod) {
-        var list = JsonText.array();
-        engine.state().versions(pod.id()).reversed().forEach(version -> list.add(Timestamps.print(version)));
-        return Answer.json(200, list);
+        return Answer.json(
+                200, MarathonAnswer.versions(engine.state().versions(pod.id()).reversed()));
     }
 
     private Response version(Turn turn, App pod, String version) {
-        return Timestamps.parse(version)
-                .flatMap(at -> engine.view(turn).version(pod.id(), at))
+        return engine.view(turn)
+                .version(pod.id(), version)
                 .map(found -> Answer.json(200, AppJson.definition(found)))
                 .orElseGet(() ->
                         Answer.message(404, "Pod '%s' does not exist in version '%.60s'".formatted(pod.id(), version)));
+    }
+
+    private Response killOne(Turn turn, Call call, App pod, String id) {
+        var killed = kill(turn, call, pod, Set.of(id));
+        return killed.isEmpty()
+                ? Answer.message(404, "Task '%.255s' does not exist".formatted(id))
+                : Answer.json(200, killed.get(0));
     }
 
     private Response killListed(Turn turn, Call call, App pod, JsonNode body) {
@@ -150,12 +162,5 @@ record PodRoutes(ServiceEngine engine) {
                 .addAll(chosen.stream()
                         .map(new PodStatusJson(engine, turn, pod)::instance)
                         .toList());
-    }
-
-    static <T> Response ifOk(Result<T> result, Function<T, Response> then) {
-        return switch (result) {
-            case Result.Ok<T> ok -> then.apply(ok.value());
-            case Result.Refused<T> refused -> MarathonAnswer.refused(refused.refusal());
-        };
     }
 }

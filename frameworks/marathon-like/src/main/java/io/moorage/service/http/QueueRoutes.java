@@ -1,11 +1,15 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+import static io.moorage.service.http.MarathonCall.appId;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -19,30 +23,23 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code /v2/queue}: which apps wait, for what, and what came of the offers. */
-final class QueueRoutes {
-    private final ServiceEngine engine;
-
-    QueueRoutes(ServiceEngine engine) {
-        this.engine = engine;
-    }
+record QueueRoutes(ServiceEngine engine) {
 
     Response handle(Turn turn, Call call, List<String> rest) {
         if (rest.isEmpty()) {
-            return call.method().equals("GET") ? list(turn, call) : Api.method(call, "GET");
+            requireMethod(call, "GET");
+            return list(turn, call);
         }
-        if (!rest.get(rest.size() - 1).equals("delay")) {
-            return Api.unknown(call);
+        if (!rest.getLast().equals("delay")) {
+            throw unknownEndpoint();
         }
-        if (!call.method().equals("DELETE")) {
-            return Api.method(call, "DELETE");
+        requireMethod(call, "DELETE");
+        var id = appId(rest.subList(0, rest.size() - 1));
+        if (!engine.waiting().containsKey(id) || !engine.view(turn).ownsId(id)) {
+            return Answer.message(404, "Application %s not found in tasks queue.".formatted(id));
         }
-        return AppRoutes.withId(rest.subList(0, rest.size() - 1), id -> {
-            if (!engine.waiting().containsKey(id) || !engine.view(turn).ownsId(id)) {
-                return Answer.message(404, "Application %s not found in tasks queue.".formatted(id));
-            }
-            engine.commands().resetDelay(id);
-            return Answer.empty(204);
-        });
+        engine.commands().resetDelay(id);
+        return Answer.empty(204);
     }
 
     private Response list(Turn turn, Call call) {

@@ -2,11 +2,11 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.scheduler.Request;
+import io.moorage.framework.model.Result;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
-import io.moorage.service.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Parsed;

@@ -1,12 +1,15 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.service.http.MarathonCall.appOrPod;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -25,21 +28,14 @@ record StatusRoutes(ServiceEngine engine) {
             List.of("unreachable", "unhealthy", "staging", "starting", "killing", "running", "healthy");
 
     Response status(Turn turn, Call call, List<String> path) {
-        return Api.only(
-                "GET",
-                call,
-                () -> Api.withAppOrPod(engine.view(turn), path, app -> Answer.json(200, summary(app, turn.now()))));
+        requireMethod(call, "GET");
+        return Answer.json(200, summary(appOrPod(engine.view(turn), path), turn.now()));
     }
 
     Response instances(Turn turn, Call call, List<String> path) {
-        return Api.only(
-                "GET",
-                call,
-                () -> Api.withAppOrPod(
-                        engine.view(turn),
-                        path,
-                        app -> listing(app)
-                                .respond(call.request(), engine.state().instances(app.id()), one -> row(app, one))));
+        requireMethod(call, "GET");
+        var app = appOrPod(engine.view(turn), path);
+        return listing(app).respond(call.request(), engine.state().instances(app.id()), one -> row(app, one));
     }
 
     private ObjectNode summary(App app, Instant now) {

@@ -2,10 +2,10 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.model.HealthResultJson;
-import io.moorage.service.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.volume.VolumeBinding;
 import java.util.Collections;

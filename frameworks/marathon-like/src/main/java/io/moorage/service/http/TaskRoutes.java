@@ -1,5 +1,14 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.reject;
+import static io.moorage.framework.http.Routes.requireMethod;
+import static io.moorage.framework.http.Routes.unknownEndpoint;
+import static io.moorage.framework.http.Routes.wrongMethod;
+import static io.moorage.service.http.MarathonCall.app;
+import static io.moorage.service.http.MarathonCall.appId;
+import static io.moorage.service.http.MarathonCall.body;
+import static io.moorage.service.http.MarathonCall.force;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Response;
@@ -8,7 +17,7 @@ import io.moorage.service.engine.App;
 import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppId;
-import io.moorage.service.model.Refusal;
+import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -21,27 +30,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code /v2/tasks} and the tasks below an app. */
-final class TaskRoutes {
+record TaskRoutes(ServiceEngine engine) {
     private static final int IDS_MAX = 10_000;
     /** That one request ends, for it is answered once all of them are told to. */
     static final int KILLS_MAX = 1_000;
 
-    private final ServiceEngine engine;
-
-    TaskRoutes(ServiceEngine engine) {
-        this.engine = engine;
-    }
-
     Response handleAll(Turn turn, Call call, List<String> rest) {
-        if (rest.isEmpty()) {
-            return call.method().equals("GET") ? list(turn, call) : Api.method(call, "GET");
+        if (!rest.isEmpty() && !rest.equals(List.of("delete"))) {
+            throw unknownEndpoint();
         }
-        if (rest.equals(List.of("delete"))) {
-            return call.method().equals("POST")
-                    ? AppRoutes.withBody(call, body -> deleteSome(turn, call, body))
-                    : Api.method(call, "POST");
-        }
-        return Api.unknown(call);
+        requireMethod(call, rest.isEmpty() ? "GET" : "POST");
+        return rest.isEmpty() ? list(turn, call) : deleteSome(turn, call, body(call));
     }
 
     private Response list(Turn turn, Call call) {
@@ -90,43 +89,35 @@ final class TaskRoutes {
                     .filter(i -> !i.isPod() && i.appId().value().startsWith(prefix))
                     .toList());
         }
-        return AppRoutes.withId(path, id -> {
-            var app = engine.view(turn).app(id, false);
-            if (app.isEmpty()) {
-                return MarathonAnswer.refused(Refusal.noApp(id));
-            }
-            var instances = engine.state().instances(id);
-            return switch (call.method()) {
-                case "GET" -> wantsText(call) ? text(call, List.of(app.get())) : tasks(instances);
-                case "DELETE" -> {
-                    var host = call.parameter("host");
-                    var chosen = instances.stream()
-                            .filter(i -> host.isEmpty()
-                                    || host.get().equals(i.place().host()))
-                            .toList();
-                    var response = delete(turn, call, chosen, tasksBody(chosen));
-                    if (response.status() == 200 && call.flag("wipe", false)) {
-                        engine.commands().wipeIdle(id, host);
-                    }
-                    yield response;
+        var id = appId(path);
+        var app = app(engine.view(turn), id);
+        var instances = engine.state().instances(id);
+        return switch (call.method()) {
+            case "GET" -> wantsText(call) ? text(call, List.of(app)) : tasks(instances);
+            case "DELETE" -> {
+                var host = call.parameter("host");
+                var chosen = instances.stream()
+                        .filter(i ->
+                                host.isEmpty() || host.get().equals(i.place().host()))
+                        .toList();
+                var response = delete(turn, call, chosen, tasksBody(chosen));
+                if (response.status() == 200 && call.flag("wipe", false)) {
+                    engine.commands().wipeIdle(id, host);
                 }
-                default -> Api.method(call, "GET or DELETE");
-            };
-        });
+                yield response;
+            }
+            default -> throw wrongMethod("GET or DELETE");
+        };
     }
 
     Response handleOne(Turn turn, Call call, List<String> path, String taskId) {
-        return AppRoutes.withId(path, id -> {
-            if (!call.method().equals("DELETE")) {
-                return Api.method(call, "DELETE");
-            }
-            if (engine.view(turn).app(id, false).isEmpty()) {
-                return MarathonAnswer.refused(Refusal.noApp(id));
-            }
-            var instance = find(taskId).filter(i -> i.appId().equals(id));
-            return instance.map(i -> delete(turn, call, List.of(i), taskBody(i)))
-                    .orElseGet(() -> Answer.message(404, "Task '%.255s' does not exist".formatted(taskId)));
-        });
+        var id = appId(path);
+        requireMethod(call, "DELETE");
+        var app = app(engine.view(turn), id);
+        return find(taskId)
+                .filter(i -> i.appId().equals(app.id()))
+                .map(i -> delete(turn, call, List.of(i), taskBody(i)))
+                .orElseGet(() -> Answer.message(404, "Task '%.255s' does not exist".formatted(taskId)));
     }
 
     private JsonNode taskBody(Instance instance) {
@@ -137,8 +128,7 @@ final class TaskRoutes {
     private Response deleteSome(Turn turn, Call call, JsonNode body) {
         var ids = body.path("ids");
         if (!ids.isArray() || ids.size() > IDS_MAX) {
-            return MarathonAnswer.refused(
-                    Refusal.invalidJson(List.of(new Refusal.Problem("/ids", "error.expected.jsarray"))));
+            throw reject(Refusals.invalidJson("/ids", "error.expected.jsarray"));
         }
         var chosen = new ArrayList<Instance>();
         for (var id : ids) {
@@ -165,7 +155,7 @@ final class TaskRoutes {
             return Answer.message(400, "You cannot use scale and wipe at the same time.");
         }
         if (scale) {
-            return AppRoutes.change(engine.commands().killAndScale(turn, instances, call.flag("force", false)));
+            return MarathonAnswer.changed(engine.commands().killAndScale(turn, instances, force(call)));
         }
         engine.commands().kill(turn, instances);
         if (call.flag("wipe", false)) {

@@ -3,6 +3,7 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.framework.model.Result;
 import io.moorage.service.model.AppDefinition.BackoffSeconds;
 import io.moorage.service.model.AppDefinition.KillSelection;
 import io.moorage.service.model.AppDefinition.Lifecycle;
@@ -14,7 +15,6 @@ import io.moorage.workload.json.Problems;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskSpec;
-import java.util.List;
 import java.util.Optional;
 
 /** Reads app definitions in every form that Marathon took. Unknown fields are ignored, as it did. */
@@ -26,19 +26,22 @@ public final class AppReader {
         var problems = new Problems(Dialect.MARATHON);
         return node instanceof ObjectNode given
                 ? readRewritten(DeprecatedForms.rewrite(given, problems), id, problems)
-                : new Result.Refused<>(
-                        Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsobject"))));
+                : new Result.Refused<>(Refusals.invalidJson("", "error.expected.jsobject"));
+    }
+
+    /** Reads a pod if the definition has containers, and otherwise an app. */
+    public static Result<AppDefinition> readAppOrPod(JsonNode node) {
+        return node.has("containers") ? PodReader.read(node, Optional.empty()) : read(node, Optional.empty());
     }
 
     /** The current definition with the given fields in place of its own. */
     public static Result<AppDefinition> merge(AppDefinition current, JsonNode node) {
         if (current.isPod()) {
-            return new Result.Refused<>(Refusal.taken(current));
+            return new Result.Refused<>(Refusals.taken(current));
         }
         var problems = new Problems(Dialect.MARATHON);
         if (!(node instanceof ObjectNode given)) {
-            return new Result.Refused<>(
-                    Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsobject"))));
+            return new Result.Refused<>(Refusals.invalidJson("", "error.expected.jsobject"));
         }
         var changes = DeprecatedForms.rewrite(given, problems);
         var merged = AppWriter.write(current);
@@ -93,22 +96,20 @@ public final class AppReader {
         var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var dependencies = app.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX);
         checkWhole(app, spec);
-        var refusal = Refusal.ofProblems(problems);
-        if (refusal.isPresent()) {
-            return new Result.Refused<>(refusal.get());
-        }
-        return new Result.Ok<>(new AppDefinition(
-                id.orElseThrow(),
-                spec,
-                instances,
-                networking,
-                checks,
-                backoff,
-                lifecycle,
-                labels,
-                roles,
-                dependencies,
-                options));
+        return Result.unless(
+                Refusals.ofProblems(problems),
+                () -> new AppDefinition(
+                        id.orElseThrow(),
+                        spec,
+                        instances,
+                        networking,
+                        checks,
+                        backoff,
+                        lifecycle,
+                        labels,
+                        roles,
+                        dependencies,
+                        options));
     }
 
     private static Optional<AppId> readId(Cursor app, Optional<AppId> pathId) {

@@ -2,6 +2,9 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Result;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -18,15 +21,12 @@ public final class GroupReader {
     /** @param path of the request, which an {@code id} is below */
     public static Result<GroupUpdate> read(JsonNode node, GroupPath path) {
         if (!node.isObject()) {
-            return new Result.Refused<>(
-                    Refusal.invalidJson(List.of(new Refusal.Problem("", "error.expected.jsobject"))));
+            return new Result.Refused<>(Refusals.invalidJson("", "error.expected.jsobject"));
         }
         var reader = new GroupReader();
         var cursor = new Cursor(node, reader.problems);
         var update = reader.readGroup(cursor, reader.readPath(cursor, path).orElse(path));
-        return Refusal.ofProblems(reader.problems)
-                .<Result<GroupUpdate>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(update));
+        return Result.unless(Refusals.ofProblems(reader.problems), () -> update);
     }
 
     private GroupUpdate readGroup(Cursor group, GroupPath path) {
@@ -117,7 +117,10 @@ public final class GroupReader {
                 ? PodReader.read(definition, Optional.empty())
                 : AppReader.read(definition, Optional.empty())) {
             case Result.Refused<AppDefinition> refused -> {
-                refused.refusal().under(app.path()).addTo(problems);
+                boolean wrongType = refused.refusal().kind() == Refusal.Kind.MALFORMED;
+                for (var detail : refused.refusal().under(app.path()).details()) {
+                    problems.add(new Problems.Problem(detail.path(), detail.error(), wrongType));
+                }
                 yield Optional.empty();
             }
             case Result.Ok<AppDefinition> ok

@@ -3,6 +3,7 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.HealthResult;
+import io.moorage.framework.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
 

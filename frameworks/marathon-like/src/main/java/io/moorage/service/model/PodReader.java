@@ -3,6 +3,7 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Value;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -42,9 +43,7 @@ public final class PodReader {
             problems.type("", "error.expected.jsobject");
         }
         var pod = new PodReader(new Cursor(PodSchema.normalize(new Cursor(node, problems)), problems)).read(id);
-        return Refusal.ofProblems(problems)
-                .<Result<AppDefinition>>map(Result.Refused::new)
-                .orElseGet(() -> new Result.Ok<>(pod.orElseThrow()));
+        return Result.unless(Refusals.ofProblems(problems), pod::orElseThrow);
     }
 
     private Optional<AppDefinition> read(Optional<AppId> id) {

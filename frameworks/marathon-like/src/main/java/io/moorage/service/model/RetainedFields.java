@@ -12,9 +12,9 @@ import java.util.Optional;
 
 /** Finds the settings that a partial update keeps although it does not mention them. */
 public final class RetainedFields {
-    private static final ObjectNode DEFAULTS = AppWriter.write(((Result.Ok<AppDefinition>) AppReader.read(
-                            JsonText.object().put("id", "/defaults").put("cmd", "true"), Optional.empty()))
-                    .value())
+    private static final ObjectNode DEFAULTS = AppWriter.write(
+                    AppReader.read(JsonText.object().put("id", "/defaults").put("cmd", "true"), Optional.empty())
+                            .orElseThrow())
             .without("cmd");
 
     private RetainedFields() {}

@@ -63,7 +63,7 @@ final class Translation {
         var problems = new Problems(Dialect.MARATHON);
         var result = AppReader.readRewritten(json, id, problems);
         report(problems);
-        return result instanceof Result.Ok<AppDefinition> ok ? Optional.of(ok.value()) : Optional.empty();
+        return result.toOptional();
     }
 
     void report(Problems problems) {

@@ -3,6 +3,8 @@ package io.moorage.service.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.offer.Sizes;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.moorage.service.model;
+package io.moorage.framework.model;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** Instants as Marathon wrote them: ISO-8601 with milliseconds and {@code Z}. */
+/** The time format of Marathon and Chronos: ISO-8601 with milliseconds and {@code Z}. */
 public final class Timestamps {
     private static final DateTimeFormatter FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);

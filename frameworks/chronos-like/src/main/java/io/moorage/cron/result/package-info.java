@@ -1,5 +1,0 @@
-/** Values, or why there are none. */
-@NullMarked
-package io.moorage.cron.result;
-
-import org.jspecify.annotations.NullMarked;
