@@ -75,7 +75,7 @@ class DataDirectoryTest {
     void shouldLoadTheServices(Release release) {
         var services = io.moorage.service.engine.StateLoader.load(state(release).entriesOf("service"));
 
-        assertThat(services.quarantine()).isEmpty();
+        assertThat(services.quarantine().errors()).isEmpty();
         assertThat(services.apps())
                 .map(app -> app.id().value())
                 .containsExactlyInAnyOrderElementsOf(
@@ -87,7 +87,7 @@ class DataDirectoryTest {
     void shouldLoadTheCronJobs(Release release) {
         var cron = io.moorage.cron.engine.StateLoader.load(state(release).entriesOf("cron"), Instant.EPOCH);
 
-        assertThat(cron.quarantine()).isEmpty();
+        assertThat(cron.quarantine().errors()).isEmpty();
         assertThat(cron.jobs()).map(job -> job.name().value()).containsExactlyInAnyOrder("in-snapshot", "in-log");
     }
 
@@ -96,7 +96,7 @@ class DataDirectoryTest {
     void shouldLoadTheBatchJobs(Release release) {
         var batch = io.moorage.batch.engine.StateLoader.load(state(release).entriesOf("batch"));
 
-        assertThat(batch.setAside()).isEmpty();
+        assertThat(batch.quarantine().errors()).isEmpty();
         assertThat(batch.jobs())
                 .map(job -> job.definition().id())
                 .containsExactlyInAnyOrderElementsOf(

@@ -39,7 +39,8 @@ final class BatchScheduler extends TurnScheduler implements StoredSpecs, StateLi
         api = new BatchKind(engine, new Api(engine));
         engine.state().runIn(start.incarnation().epoch().clusterId());
         engine.state()
-                .setAside()
+                .quarantine()
+                .errors()
                 .forEach((key, why) -> LOG.log(
                         Level.WARNING,
                         "Skipping stored record ''{0}'': {1}. Repair the record or remove its job.",

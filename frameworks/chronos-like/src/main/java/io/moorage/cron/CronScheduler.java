@@ -52,6 +52,7 @@ final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLim
                 .ifPresent(engine.state()::restoredFromBackup);
         engine.state()
                 .quarantine()
+                .errors()
                 .forEach((key, why) -> LOG.log(
                         Level.WARNING,
                         "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its job.",

@@ -77,6 +77,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs, State
         events = new EventBus(engine, start);
         engine.state()
                 .quarantine()
+                .errors()
                 .forEach((key, why) -> LOG.log(
                         Level.WARNING,
                         "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.",

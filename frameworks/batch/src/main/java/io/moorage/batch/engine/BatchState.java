@@ -5,6 +5,7 @@ import io.moorage.api.ClusterLineage;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.Backoff;
@@ -36,8 +37,8 @@ public final class BatchState {
     private final InstanceTracker<String, LiveTask> live = new InstanceTracker<>(LiveTask::jobId);
     private final Map<String, Workflow> workflows = new TreeMap<>();
     private final Alarms<TaskId> deadlines = new Alarms<>();
-    private final SortedMap<String, String> setAside = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
+    private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
     private final Set<String> changedCourses = new LinkedHashSet<>();
     private final Set<String> touched = new TreeSet<>();
@@ -122,26 +123,27 @@ public final class BatchState {
         return deadlines.first();
     }
 
-    /** Keys of records that could not be read or belong to a job of which one could not, and why. */
-    public Map<String, String> setAside() {
-        return Collections.unmodifiableMap(setAside);
+    /** Returns the records that could not be read, and all other records of their jobs. */
+    public Quarantine quarantine() {
+        return quarantine;
     }
 
     Set<String> setAsideJobs() {
         var ids = new TreeSet<String>();
-        setAside.keySet().forEach(key -> ids.add(StateKey.jobOf(key)));
+        quarantine.errors().keySet().forEach(key -> ids.add(StateKey.jobOf(key)));
         return ids;
     }
 
     boolean isSetAside(String jobId) {
-        return setAside.keySet().stream().anyMatch(key -> StateKey.jobOf(key).equals(jobId));
+        return quarantine.errors().keySet().stream()
+                .anyMatch(key -> StateKey.jobOf(key).equals(jobId));
     }
 
     // ---- what changes
 
     void add(Job job) {
         restore(job);
-        writer.put(StateKey.job(job.id()), StateCodec.writeJob(job));
+        writer.put(StateKey.JOB.of(job.id()), StateCodec.writeJob(job));
         changedCourses.add(job.id());
         touch(job);
     }
@@ -149,8 +151,8 @@ public final class BatchState {
     /** Forgets a job of which nothing runs. */
     void erase(Job job) {
         forget(job.id());
-        writer.delete(StateKey.job(job.id()));
-        writer.delete(StateKey.course(job.id()));
+        writer.delete(StateKey.JOB.of(job.id()));
+        writer.delete(StateKey.COURSE.of(job.id()));
         for (int number = 0; number < job.chunkCount(); number++) {
             if (job.stored(number).isPresent()) {
                 writer.delete(StateKey.chunk(job.id(), number));
@@ -160,18 +162,17 @@ public final class BatchState {
 
     /** Whether the task's own record cannot be read. */
     boolean unreadable(TaskStatus status) {
-        return setAside.containsKey(StateKey.task(status.taskId()));
+        return quarantine.contains(StateKey.TASK.of(status.taskId()));
     }
 
     /** Forgets the records of a job that cannot be read; says which tasks may run. */
     List<TaskId> eraseSetAside(String jobId) {
         var mayRun = new ArrayList<TaskId>();
-        for (var key : List.copyOf(setAside.keySet())) {
+        for (var key : List.copyOf(quarantine.errors().keySet())) {
             if (StateKey.jobOf(key).equals(jobId)) {
-                setAside.remove(key);
-                writer.delete(key);
-                if (key.startsWith(StateKey.TASK)) {
-                    mayRun.add(new TaskId(key.substring(StateKey.TASK.length())));
+                quarantine.delete(key);
+                if (StateKey.TASK.matches(key)) {
+                    mayRun.add(new TaskId(StateKey.TASK.idIn(key)));
                 }
             }
         }
@@ -198,7 +199,7 @@ public final class BatchState {
         }
         job.launched(task);
         keep(job, task);
-        writer.put(StateKey.task(task.taskId()), StateCodec.writeTask(task));
+        writer.put(StateKey.TASK.of(task.taskId()), StateCodec.writeTask(task));
         touch(job);
     }
 
@@ -213,7 +214,7 @@ public final class BatchState {
             touch(job);
         }
         if (changed.started() != task.started() || !changed.unreachableSince().equals(task.unreachableSince())) {
-            writer.put(StateKey.task(task.taskId()), StateCodec.writeTask(changed));
+            writer.put(StateKey.TASK.of(task.taskId()), StateCodec.writeTask(changed));
         }
     }
 
@@ -227,7 +228,7 @@ public final class BatchState {
         }
         live.remove(task);
         deadlines.set(task.taskId(), Optional.empty());
-        writer.delete(StateKey.task(task.taskId()));
+        writer.delete(StateKey.TASK.of(task.taskId()));
         changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(task.ordinal())));
         touch(job);
     }
@@ -304,7 +305,7 @@ public final class BatchState {
 
     void flush(Turn turn) {
         changedCourses.forEach(
-                id -> job(id).ifPresent(job -> writer.put(StateKey.course(id), StateCodec.writeCourse(job))));
+                id -> job(id).ifPresent(job -> writer.put(StateKey.COURSE.of(id), StateCodec.writeCourse(job))));
         changedChunks.forEach(name -> job(name.jobId())
                 .flatMap(job -> job.stored(name.number()))
                 .ifPresent(chunk -> writer.put(StateKey.chunk(name.jobId(), name.number()), chunk.encode())));
@@ -335,10 +336,6 @@ public final class BatchState {
     private void keep(Job job, LiveTask task) {
         live.put(task);
         deadlines.set(task.taskId(), deadline(job, task));
-    }
-
-    void setAside(String key, String why) {
-        setAside.putIfAbsent(key, why);
     }
 
     void forget(String jobId) {

@@ -1,36 +1,25 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.TaskId;
+import io.moorage.framework.state.RecordKey;
 
 /** The keys of stored records. A job's id has neither colon, slash nor dot, so they are never ambiguous. */
 final class StateKey {
-    static final String JOB = "job:";
-    static final String COURSE = "course:";
-    static final String CHUNK = "chunk:";
-    static final String TASK = "task:";
+    static final RecordKey<String> JOB = RecordKey.ofText("job:");
+    static final RecordKey<String> COURSE = RecordKey.ofText("course:");
+    static final RecordKey<String> CHUNK = RecordKey.ofText("chunk:");
+    static final RecordKey<TaskId> TASK = new RecordKey<>("task:", TaskId::value);
 
     private StateKey() {}
 
-    static String job(String id) {
-        return JOB + id;
-    }
-
-    static String course(String id) {
-        return COURSE + id;
-    }
-
     static String chunk(String id, int number) {
-        return CHUNK + id + "/" + number;
-    }
-
-    static String task(TaskId id) {
-        return TASK + id.value();
+        return CHUNK.of(id + "/" + number);
     }
 
     /** The id of the job that a record is part of. */
     static String jobOf(String key) {
         var rest = key.substring(key.indexOf(':') + 1);
-        return key.startsWith(CHUNK) ? before(rest, '/') : key.startsWith(TASK) ? before(rest, '.') : rest;
+        return CHUNK.matches(key) ? before(rest, '/') : TASK.matches(key) ? before(rest, '.') : rest;
     }
 
     private static String before(String text, char end) {

@@ -3,79 +3,66 @@ package io.moorage.batch.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskId;
+import io.moorage.framework.state.RecordLoader;
 import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.state.StateReader;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Reads what was put. A job of which any record cannot be read is set aside whole, for what has run of it is not known; others go on. */
+/**
+ * Loads the batch framework's state. If one record of a job cannot be read, all of its records are quarantined, because
+ * it is unknown which of its tasks have run.
+ */
 public final class StateLoader {
     /** The stored times that delays depend on. */
     public static final List<StoredTime> TIMES = List.of(
-            StoredTime.past(StateKey.COURSE, "/startedAt"),
-            StoredTime.past(StateKey.COURSE, "/endedAt"),
-            StoredTime.past(StateKey.JOB, "/createdAt"),
-            StoredTime.past(StateKey.TASK, "/launchedAt"),
-            StoredTime.past(StateKey.TASK, "/unreachableSince"));
+            StateKey.COURSE.past("/startedAt"),
+            StateKey.COURSE.past("/endedAt"),
+            StateKey.JOB.past("/createdAt"),
+            StateKey.TASK.past("/launchedAt"),
+            StateKey.TASK.past("/unreachableSince"));
 
-    private static final List<String> ORDER = List.of(StateKey.JOB, StateKey.COURSE, StateKey.CHUNK, StateKey.TASK);
-
-    private final SortedMap<String, Blob> stored;
-    private final BatchState state = new BatchState();
-
-    private StateLoader(SortedMap<String, Blob> stored) {
-        this.stored = stored;
-    }
+    private StateLoader() {}
 
     public static BatchState load(SortedMap<String, Blob> stored) {
-        return new StateLoader(stored).load();
-    }
-
-    private BatchState load() {
-        stored.keySet().stream()
-                .filter(key -> ORDER.stream().noneMatch(key::startsWith))
-                .forEach(key -> state.setAside(key, "unknown record key"));
-        var reader = new StateReader(StateCodec.VERSION, state::setAside);
-        reader.readJson(of(StateKey.JOB), (key, json) -> state.restore(StateCodec.readJob(json)));
-        reader.readJson(of(StateKey.COURSE), (key, json) -> StateCodec.readCourse(json, jobOf(key)));
-        reader.read(of(StateKey.CHUNK), this::restoreChunk);
-        reader.readJson(of(StateKey.TASK), this::restoreTask);
-        state.setAsideJobs().forEach(this::setAsideWhole);
+        var state = new BatchState();
+        var quarantine = state.quarantine();
+        new RecordLoader(stored, quarantine)
+                .json(StateKey.JOB, (id, json) -> state.restore(StateCodec.readJob(json)))
+                .json(StateKey.COURSE, (id, json) -> StateCodec.readCourse(json, jobOf(state, StateKey.COURSE.of(id))))
+                .bytes(StateKey.CHUNK, (id, value) -> restoreChunk(state, StateKey.CHUNK.of(id), value))
+                .json(StateKey.TASK, (id, json) -> restoreTask(state, new TaskId(id), json))
+                .others()
+                .forEach((key, value) -> quarantine.add(key, RecordLoader.UNKNOWN_KEY));
+        for (var id : state.setAsideJobs()) {
+            stored.keySet().stream()
+                    .filter(key -> StateKey.jobOf(key).equals(id))
+                    .forEach(key -> quarantine.add(key, "another record of the same job is unreadable"));
+            state.forget(id);
+        }
         state.restored();
         return state;
     }
 
-    /** All keys of one kind: the colon that ends it is followed by no other character than a semicolon would be. */
-    private SortedMap<String, Blob> of(String kind) {
-        return stored.subMap(kind, kind.substring(0, kind.length() - 1) + (char) (':' + 1));
-    }
-
-    private void restoreChunk(String key, Blob value) {
+    private static void restoreChunk(BatchState state, String key, Blob value) {
         int version = value.length() == 0 ? 0 : value.toBytes()[0];
         StateReader.refuseNewer(key, version, OutcomeChunk.VERSION);
         int number = Integer.parseInt(key.substring(key.indexOf('/') + 1));
-        jobOf(key).restore(number, OutcomeChunk.decode(value));
+        jobOf(state, key).restore(number, OutcomeChunk.decode(value));
     }
 
-    private void restoreTask(String key, JsonNode json) {
-        var id = new TaskId(key.substring(StateKey.TASK.length()));
+    private static void restoreTask(BatchState state, TaskId id, JsonNode json) {
+        var key = StateKey.TASK.of(id);
         var task = StateCodec.readTask(StateKey.jobOf(key), id, json);
-        if (!id.equals(jobOf(key).taskId(task.ordinal(), task.launch()))) {
+        if (!id.equals(jobOf(state, key).taskId(task.ordinal(), task.launch()))) {
             throw new IllegalArgumentException("the record does not match its key");
         }
         state.restore(task);
     }
 
-    private Job jobOf(String key) {
+    private static Job jobOf(BatchState state, String key) {
         var id = StateKey.jobOf(key);
         return state.job(id)
                 .orElseThrow(() -> new IllegalArgumentException("job '%s' is missing or unreadable".formatted(id)));
-    }
-
-    private void setAsideWhole(String id) {
-        stored.keySet().stream()
-                .filter(key -> StateKey.jobOf(key).equals(id))
-                .forEach(key -> state.setAside(key, "another record of the same job is unreadable"));
-        state.forget(id);
     }
 }

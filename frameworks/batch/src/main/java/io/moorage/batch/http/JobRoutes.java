@@ -45,9 +45,12 @@ record JobRoutes(BatchEngine engine) {
                 .map(Job::submissionId)
                 .distinct()
                 .forEach(id -> jobs.add(summary(turn, id, engine.state().members(id))));
-        if (!turn.caller().confined() && !engine.state().setAside().isEmpty()) {
-            var unreadable = body.putObject("unreadableRecords");
-            engine.state().setAside().forEach(unreadable::put);
+        if (!turn.caller().confined()) {
+            engine.state()
+                    .quarantine()
+                    .errors()
+                    .forEach((key, error) ->
+                            body.withObjectProperty("unreadableRecords").put(key, error));
         }
         return Answer.json(200, body);
     }

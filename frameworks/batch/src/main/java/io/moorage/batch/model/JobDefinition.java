@@ -130,27 +130,19 @@ public record JobDefinition(
     }
 
     public JobDefinition withSpec(TaskSpec changed) {
-        return new JobDefinition(
-                id,
-                work,
-                concurrency,
-                changed,
-                timeoutSeconds,
-                retry,
-                after,
-                forgetAfterSeconds,
-                priority,
-                gang,
-                unreachable,
-                step);
+        return with(concurrency, changed);
     }
 
     JobDefinition withConcurrencyAtMost(int max) {
+        return with(Math.min(concurrency, max), spec);
+    }
+
+    private JobDefinition with(int newConcurrency, TaskSpec newSpec) {
         return new JobDefinition(
                 id,
                 work,
-                Math.min(concurrency, max),
-                spec,
+                newConcurrency,
+                newSpec,
                 timeoutSeconds,
                 retry,
                 after,

@@ -9,6 +9,7 @@ import io.moorage.cron.model.Counters;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.cron.model.JobName;
+import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.LaunchQueue;
@@ -51,8 +52,8 @@ public final class CronState {
     private final Map<Demand, Integer> waitingByDemand = new HashMap<>();
     private final RoleUse roles = new RoleUse();
     private final SharedParts parts = new SharedParts();
-    private final Map<String, String> quarantine = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
+    private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION_MAX);
     private final Waves waves = new Waves(writer);
     private final Histories histories = new Histories(writer, quarantine);
     private final WebhookOutbox outbox = new WebhookOutbox(writer);
@@ -203,13 +204,13 @@ public final class CronState {
         return ledgers;
     }
 
-    /** Keys of records that could not be read, and why. They are left as they are. */
-    public Map<String, String> quarantine() {
-        return Collections.unmodifiableMap(quarantine);
+    /** Returns the records that could not be read. */
+    public Quarantine quarantine() {
+        return quarantine;
     }
 
     boolean quarantined(JobName name) {
-        return quarantine.containsKey(StateKey.job(name));
+        return quarantine.contains(StateKey.JOB.of(name));
     }
 
     void put(Job given) {
@@ -219,7 +220,7 @@ public final class CronState {
         jobs.put(job.name(), job);
         if (changed) {
             relate(Optional.ofNullable(before), Optional.of(job));
-            writer.put(StateKey.job(job.name()), StateCodec.write(job.definition()));
+            writer.put(StateKey.JOB.of(job.name()), StateCodec.write(job.definition()));
             runs(job.name()).forEach(queue::remove);
             lateness.set(job.name(), Optional.empty());
             requeue(job.name());
@@ -237,7 +238,7 @@ public final class CronState {
     }
 
     void putProgress(Job job) {
-        writer.put(StateKey.progress(job.name()), () -> StateCodec.write(job.progress()));
+        writer.put(StateKey.PROGRESS.of(job.name()), () -> StateCodec.write(job.progress()));
     }
 
     /** Each slot up to that time is decided, and a run of the last of them says so for as long as it is recorded. */
@@ -259,10 +260,8 @@ public final class CronState {
     void removeJob(JobName name) {
         relate(job(name), Optional.empty());
         jobs.remove(name);
-        quarantine.remove(StateKey.job(name));
-        quarantine.remove(StateKey.progress(name));
-        writer.delete(StateKey.job(name));
-        writer.delete(StateKey.progress(name));
+        quarantine.delete(StateKey.JOB.of(name));
+        quarantine.delete(StateKey.PROGRESS.of(name));
         histories.remove(name);
         outbox.clear(name);
         lateness.set(name, Optional.empty());
@@ -275,7 +274,7 @@ public final class CronState {
 
     void put(Run run) {
         keep(run);
-        writer.put(StateKey.run(run), () -> StateCodec.write(run));
+        writer.put(StateKey.RUN.of(run), () -> StateCodec.write(run));
     }
 
     void remove(Run run) {
@@ -294,13 +293,13 @@ public final class CronState {
         queue.remove(run);
         requeue(run.job());
         if (!waves.remove(run)) {
-            writer.delete(StateKey.run(run));
+            writer.delete(StateKey.RUN.of(run));
         }
     }
 
     void put(Instance instance) {
         if (!keep(instance).equals(Optional.of(instance))) {
-            writer.put(StateKey.instance(instance.taskId()), () -> StateCodec.write(instance));
+            writer.put(StateKey.INSTANCE.of(instance.taskId()), () -> StateCodec.write(instance));
         }
     }
 
@@ -310,18 +309,12 @@ public final class CronState {
         backfills.remove(instance.run());
         requeue(instance.run().job());
         touchedInstances.add(instance.taskId());
-        writer.delete(StateKey.instance(instance.taskId()));
+        writer.delete(StateKey.INSTANCE.of(instance.taskId()));
     }
 
     /** Whether the task's own record cannot be read; once it has ended, nobody needs that any more. */
     boolean unreadable(TaskStatus status) {
-        var key = StateKey.instance(status.taskId());
-        boolean hidden = quarantine.containsKey(key);
-        if (hidden && status.state().terminal()) {
-            quarantine.remove(key);
-            writer.delete(key);
-        }
-        return hidden;
+        return quarantine.holdsTask(StateKey.INSTANCE.of(status.taskId()), status);
     }
 
     /** The jobs whose next slot may have changed since the last call. */
@@ -391,7 +384,7 @@ public final class CronState {
     void restored() {
         runs.values().stream().flatMap(some -> some.values().stream()).forEach(this::follow);
         instances.all().forEach(instance -> follow(instance.run()));
-        quarantine.keySet().stream()
+        quarantine.errors().keySet().stream()
                 .flatMap(key -> StateKey.runOf(key).stream())
                 .forEach(this::follow);
     }
@@ -414,10 +407,6 @@ public final class CronState {
                 .filter(job -> run.slot() && run.due().isAfter(job.progress().decidedUntil()))
                 .filter(job -> !job.progress().ranEarly().contains(run.due()))
                 .ifPresent(job -> decided(job, run.due()));
-    }
-
-    void quarantine(String key, String why) {
-        quarantine.put(key, why);
     }
 
     private void keep(Run run) {

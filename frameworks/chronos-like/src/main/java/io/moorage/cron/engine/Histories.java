@@ -1,6 +1,7 @@
 package io.moorage.cron.engine;
 
 import io.moorage.cron.model.JobName;
+import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.state.StateWriter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,9 +20,9 @@ final class Histories {
     private final Map<JobName, History> histories = new HashMap<>();
     private final Set<JobName> wholeHistories = new HashSet<>();
     private final StateWriter writer;
-    private final Map<String, String> quarantine;
+    private final Quarantine quarantine;
 
-    Histories(StateWriter writer, Map<String, String> quarantine) {
+    Histories(StateWriter writer, Quarantine quarantine) {
         this.writer = writer;
         this.quarantine = quarantine;
     }
@@ -33,18 +34,15 @@ final class Histories {
     void remove(JobName name) {
         var history = of(name);
         histories.remove(name);
-        var whole = StateKey.wholeHistory(name);
-        if (wholeHistories.remove(name) || quarantine.remove(whole) != null) {
-            writer.delete(whole);
+        var whole = StateKey.HISTORY.of(name);
+        if (wholeHistories.remove(name) || quarantine.contains(whole)) {
+            quarantine.delete(whole);
         }
         for (long number = 1; number <= Math.min(history.newest(), History.ENTRIES_MAX); number++) {
             writer.delete(StateKey.history(name, History.place(number)));
         }
-        for (int place = 0; place < History.ENTRIES_MAX && !quarantine.isEmpty(); place++) {
-            var key = StateKey.history(name, place);
-            if (quarantine.remove(key) != null) {
-                writer.delete(key);
-            }
+        for (int place = 0; place < History.ENTRIES_MAX && !quarantine.errors().isEmpty(); place++) {
+            quarantine.discard(StateKey.history(name, place));
         }
     }
 
@@ -57,7 +55,7 @@ final class Histories {
         }
         boolean whole = wholeHistories.remove(name);
         if (whole) {
-            writer.delete(StateKey.wholeHistory(name));
+            writer.delete(StateKey.HISTORY.of(name));
         }
         for (int age = whole ? history.entries().size() - 1 : 0; age >= 0; age--) {
             long number = history.newest() - age;

@@ -45,55 +45,28 @@ public record Instance(
     }
 
     Instance startedAt(Instant at) {
-        return new Instance(
-                taskId,
-                run,
-                agentId,
-                host,
-                location,
-                stagedAt,
-                Optional.of(startedAt.orElse(at)),
-                Optional.empty(),
-                stopping,
-                elements);
+        return with(Optional.of(startedAt.orElse(at)), Optional.empty(), stopping);
     }
 
     Instance reachable() {
-        return new Instance(
-                taskId, run, agentId, host, location, stagedAt, startedAt, Optional.empty(), stopping, elements);
+        return with(startedAt, Optional.empty(), stopping);
     }
 
     Instance unreachableSince(Instant at) {
-        return new Instance(
-                taskId,
-                run,
-                agentId,
-                host,
-                location,
-                stagedAt,
-                startedAt,
-                Optional.of(unreachableSince.orElse(at)),
-                stopping,
-                elements);
+        return with(startedAt, Optional.of(unreachableSince.orElse(at)), stopping);
     }
 
     Instance stopping(Stop why) {
-        return new Instance(
-                taskId,
-                run,
-                agentId,
-                host,
-                location,
-                stagedAt,
-                startedAt,
-                unreachableSince,
-                Optional.of(stopping.filter(old -> old == Stop.TIMED_OUT || old.cancelsRun())
-                        .orElse(why)),
-                elements);
+        var kept = stopping.filter(old -> old == Stop.TIMED_OUT || old.cancelsRun());
+        return with(startedAt, unreachableSince, Optional.of(kept.orElse(why)));
     }
 
     Instance plusElements(long more) {
         return new Instance(
                 taskId, run, agentId, host, location, stagedAt, startedAt, unreachableSince, stopping, elements + more);
+    }
+
+    private Instance with(Optional<Instant> started, Optional<Instant> unreachable, Optional<Stop> stop) {
+        return new Instance(taskId, run, agentId, host, location, stagedAt, started, unreachable, stop, elements);
     }
 }

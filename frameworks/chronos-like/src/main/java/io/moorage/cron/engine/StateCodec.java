@@ -8,7 +8,6 @@ import static io.moorage.workload.state.StoredJson.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
-import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskId;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Missed;
@@ -20,6 +19,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.model.RunInput;
+import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +36,8 @@ final class StateCodec {
     private static final int ENTRY_VERSION = 2;
     /** The key of an instance says most of its run. */
     private static final int INSTANCE_VERSION = 3;
+
+    private static final ExitStatusJson EXIT = new ExitStatusJson("exitCode", "exitUnknown");
 
     private StateCodec() {}
 
@@ -181,18 +183,9 @@ final class StateCodec {
         ended.startedAt().ifPresent(at -> time(json, "startedAt", at));
         time(json, "endedAt", ended.endedAt());
         json.put("outcome", ended.outcome().name());
-        ended.exit().ifPresent(exit -> write(json, exit));
+        ended.exit().ifPresent(exit -> EXIT.write(json, exit));
         json.put("message", ended.message());
         writeElements(json, ended.elements());
-    }
-
-    private static void write(ObjectNode json, ExitStatus exit) {
-        switch (exit) {
-            case ExitStatus.Exited exited -> json.put("exitCode", exited.code());
-            case ExitStatus.Signalled signalled -> json.put("signal", signalled.signal());
-            case ExitStatus.OutOfMemory outOfMemory -> json.put("outOfMemory", true);
-            case ExitStatus.Unknown unknown -> json.put("exitUnknown", true);
-        }
     }
 
     static long readNumber(JsonNode json) {
@@ -228,22 +221,9 @@ final class StateCodec {
                 optionalTime(json, "startedAt"),
                 time(json, "endedAt"),
                 Outcome.valueOf(text(json, "outcome")),
-                readExit(json),
+                EXIT.read(json),
                 text(json, "message"),
                 json.path("elements").asLong());
-    }
-
-    private static Optional<ExitStatus> readExit(JsonNode json) {
-        if (json.has("exitCode")) {
-            return Optional.of(new ExitStatus.Exited(json.get("exitCode").intValue()));
-        }
-        if (json.has("signal")) {
-            return Optional.of(new ExitStatus.Signalled(json.get("signal").intValue()));
-        }
-        if (json.has("outOfMemory")) {
-            return Optional.of(new ExitStatus.OutOfMemory());
-        }
-        return json.has("exitUnknown") ? Optional.of(new ExitStatus.Unknown()) : Optional.empty();
     }
 
     private static RunInput readInput(JsonNode json) {

@@ -2,52 +2,34 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.TaskId;
 import io.moorage.cron.model.JobName;
+import io.moorage.framework.state.RecordKey;
 import java.time.Instant;
 import java.util.Optional;
 
 /** The keys of stored records. A job name has neither colon nor at sign, so they are never ambiguous. */
 final class StateKey {
-    static final String JOB = "job:";
-    static final String PROGRESS = "progress:";
-    static final String HISTORY = "history:";
-    static final String RUN = "run:";
-    static final String INSTANCE = "instance:";
-    static final String WAVE = "wave:";
-    static final String WEBHOOK = "webhook:";
+    /** The key of a whole history in the format of early versions, and the start of the key of each entry. */
+    static final RecordKey<JobName> HISTORY = new RecordKey<>("history:", JobName::value);
+
+    static final RecordKey<TaskId> INSTANCE = new RecordKey<>("instance:", TaskId::value);
+    static final RecordKey<JobName> JOB = new RecordKey<>("job:", JobName::value);
+    static final RecordKey<JobName> PROGRESS = new RecordKey<>("progress:", JobName::value);
+    static final RecordKey<Run> RUN = new RecordKey<>("run:", Run::id);
+    static final RecordKey<String> WAVE = RecordKey.ofText("wave:");
+    static final RecordKey<Long> WEBHOOK = new RecordKey<>("webhook:", String::valueOf);
 
     private StateKey() {}
 
-    static String job(JobName name) {
-        return JOB + name.value();
-    }
-
-    static String progress(JobName name) {
-        return PROGRESS + name.value();
-    }
-
-    /** All of a job's history was one record once. */
-    static String wholeHistory(JobName name) {
-        return HISTORY + name.value();
-    }
-
     static String history(JobName name, int place) {
-        return HISTORY + name.value() + ":" + place;
+        return HISTORY.of(name) + ":" + place;
     }
 
-    static String run(Run run) {
-        return RUN + run.id();
-    }
-
-    static String instance(TaskId id) {
-        return INSTANCE + id.value();
-    }
-
-    /** As far as the key of an instance tells: its task may run, so its slot is not to be decided again. */
+    /** Returns the run that an instance's key names. Its task may be running, so its slot must not be decided again. */
     static Optional<Run> runOf(String key) {
-        return key.startsWith(INSTANCE) ? Run.named(key.substring(INSTANCE.length())) : Optional.empty();
+        return INSTANCE.matches(key) ? Run.named(INSTANCE.idIn(key)) : Optional.empty();
     }
 
     static String wave(Instant due, String mark) {
-        return WAVE + due.toEpochMilli() + "-" + mark;
+        return WAVE.of(due.toEpochMilli() + "-" + mark);
     }
 }

@@ -32,7 +32,7 @@ final class WebhookOutbox {
 
     private record Message(long number, JobName job, String body, int failures, Instant notBefore) {
         String key() {
-            return StateKey.WEBHOOK + number;
+            return StateKey.WEBHOOK.of(number);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.moorage.cron.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.ExitStatus;
 import io.moorage.cron.engine.Backfill;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -9,6 +8,7 @@ import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Missed;
 import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobWriter;
+import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
@@ -74,7 +74,7 @@ final class JobJson {
                 json.put("host", ended.host());
                 ended.startedAt().ifPresent(at -> json.put("startedAt", Timestamps.print(at)));
                 json.put("endedAt", Timestamps.print(ended.endedAt()));
-                ended.exit().ifPresent(exit -> write(json.putObject("exit"), exit));
+                ended.exit().ifPresent(exit -> ExitStatusJson.NESTED.write(json.putObject("exit"), exit));
                 json.put("message", ended.message());
             }
             case Missed missed -> {
@@ -84,15 +84,6 @@ final class JobJson {
                 json.put("count", missed.count());
                 json.put("message", missed.reason().sentence());
             }
-        }
-    }
-
-    private static void write(ObjectNode json, ExitStatus exit) {
-        switch (exit) {
-            case ExitStatus.Exited exited -> json.put("code", exited.code());
-            case ExitStatus.Signalled signalled -> json.put("signal", signalled.signal());
-            case ExitStatus.OutOfMemory outOfMemory -> json.put("outOfMemory", true);
-            case ExitStatus.Unknown unknown -> json.put("unknown", true);
         }
     }
 }

@@ -1,11 +1,10 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.Blob;
+import io.moorage.framework.state.Quarantine;
 import io.moorage.service.model.AppId;
-import io.moorage.workload.state.StateReader;
 import io.moorage.workload.state.StateWriter;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -15,18 +14,17 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /** The stored versions of all apps. They stay encoded, sharing their bytes with the master, and are decoded on demand. */
 final class AppVersions {
     private final Map<AppId, NavigableMap<Instant, Blob>> records = new HashMap<>();
     private final Set<AppId> untrimmed = new LinkedHashSet<>();
     private final StateWriter writer;
-    private final StateReader reader;
+    private final Quarantine quarantine;
 
-    AppVersions(StateWriter writer, BiConsumer<String, String> quarantine) {
+    AppVersions(StateWriter writer, Quarantine quarantine) {
         this.writer = writer;
-        this.reader = new StateReader(StateCodec.VERSION, quarantine);
+        this.quarantine = quarantine;
     }
 
     List<Instant> oldestFirst(AppId id) {
@@ -35,13 +33,8 @@ final class AppVersions {
 
     /** Decodes a version. Returns empty if it is unknown or unreadable. */
     Optional<App> read(AppId id, Instant version) {
-        var stored = of(id).get(version);
-        var found = new ArrayList<App>();
-        if (stored != null) {
-            reader.readJson(
-                    Map.of(StateKey.version(id, version), stored), (key, json) -> found.add(StateCodec.readApp(json)));
-        }
-        return found.stream().findFirst();
+        return Optional.ofNullable(of(id).get(version))
+                .flatMap(stored -> quarantine.decode(StateKey.version(id, version), stored, StateCodec::readApp));
     }
 
     /** Stores a version and deletes the oldest ones beyond the limit, except {@code pinned}. */

@@ -4,19 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
+import io.moorage.framework.state.Quarantine;
 import io.moorage.service.model.GroupPath;
 import io.moorage.workload.json.JsonText;
-import io.moorage.workload.state.StateReader;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,7 +30,7 @@ final class ChangeLog {
 
     private final NavigableMap<Instant, List<Entry>> byVersion = new TreeMap<>();
     private final StateWriter writer;
-    private final StateReader reader;
+    private final Quarantine quarantine;
     private Instant newest = Instant.EPOCH;
     private int count;
     private long bytes;
@@ -52,13 +50,13 @@ final class ChangeLog {
         }
 
         private String key() {
-            return StateKey.CHANGE + path + "@" + version.toEpochMilli();
+            return StateKey.CHANGE.of(path + "@" + version.toEpochMilli());
         }
     }
 
-    ChangeLog(StateWriter writer, BiConsumer<String, String> quarantine) {
+    ChangeLog(StateWriter writer, Quarantine quarantine) {
         this.writer = writer;
-        reader = new StateReader(StateCodec.VERSION, quarantine);
+        this.quarantine = quarantine;
     }
 
     Instant newest() {
@@ -77,13 +75,12 @@ final class ChangeLog {
 
     /** Decodes the replaced record. Returns empty if the change created the app or group. */
     <T> Optional<T> before(Entry entry, Function<JsonNode, T> decoder) {
-        var found = new ArrayList<Optional<T>>();
-        reader.readJson(
-                Map.of(entry.key(), entry.stored),
-                (key, json) -> found.add(json.optional("before").map(decoder)));
         // Treating an unreadable record as absent would make a rollback delete the app.
-        return found.stream()
-                .findFirst()
+        return quarantine
+                .decode(
+                        entry.key(),
+                        entry.stored,
+                        json -> json.optional("before").map(decoder))
                 .orElseThrow(() -> new IllegalStateException("Cannot read record '%s'.".formatted(entry.key())));
     }
 

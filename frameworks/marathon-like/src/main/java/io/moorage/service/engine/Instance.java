@@ -143,37 +143,11 @@ public record Instance(
     }
 
     Instance withServing(Serving changed) {
-        return new Instance(
-                taskId,
-                appId,
-                version,
-                configVersion,
-                place,
-                checked,
-                stagedAt,
-                startedAt,
-                condition,
-                healthy,
-                unreachableSince,
-                details,
-                changed);
+        return with(place, details, changed);
     }
 
     Instance withDetails(InstanceDetails changed) {
-        return new Instance(
-                taskId,
-                appId,
-                version,
-                configVersion,
-                place,
-                checked,
-                stagedAt,
-                startedAt,
-                condition,
-                healthy,
-                unreachableSince,
-                changed,
-                serving);
+        return with(place, changed, serving);
     }
 
     /** Applies the status of one container. A pod instance runs once all of its live containers do. */
@@ -189,21 +163,7 @@ public record Instance(
     }
 
     Instance withIp(String ip) {
-        var moved = new Place(place.agentId(), place.host(), ip, place.ports(), place.attributes());
-        return new Instance(
-                taskId,
-                appId,
-                version,
-                configVersion,
-                moved,
-                checked,
-                stagedAt,
-                startedAt,
-                condition,
-                healthy,
-                unreachableSince,
-                details,
-                serving);
+        return with(new Place(place.agentId(), place.host(), ip, place.ports(), place.attributes()), details, serving);
     }
 
     Instance asUnreachable(Instant since) {
@@ -217,6 +177,23 @@ public record Instance(
         }
         var started = now == Condition.RUNNING ? Optional.of(startedAt.orElse(at)) : startedAt;
         return with(now, started, health.isPresent() ? health : healthy, Optional.empty());
+    }
+
+    private Instance with(Place newPlace, InstanceDetails newDetails, Serving newServing) {
+        return new Instance(
+                taskId,
+                appId,
+                version,
+                configVersion,
+                newPlace,
+                checked,
+                stagedAt,
+                startedAt,
+                condition,
+                healthy,
+                unreachableSince,
+                newDetails,
+                newServing);
     }
 
     private Instance with(

@@ -4,6 +4,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
+import io.moorage.framework.state.Quarantine;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
@@ -45,10 +46,10 @@ public final class ServiceState {
     private final InstanceTracker<AppId, Instance> instances = new InstanceTracker<>(Instance::appId);
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
     private final Map<AppId, AppHistory> histories = new TreeMap<>();
-    private final Map<String, String> quarantine = new TreeMap<>();
     private final StateWriter writer = new StateWriter();
-    private final AppVersions versions = new AppVersions(writer, quarantine::put);
-    private final ChangeLog changes = new ChangeLog(writer, quarantine::put);
+    private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
+    private final AppVersions versions = new AppVersions(writer, quarantine);
+    private final ChangeLog changes = new ChangeLog(writer, quarantine);
     private final RoleUse roles = new RoleUse();
     private final Set<AppId> touched = new TreeSet<>();
     /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
@@ -184,41 +185,39 @@ public final class ServiceState {
         return histories.getOrDefault(id, AppHistory.NONE);
     }
 
-    /** Keys of records that could not be read, and why. They are left as they are. */
-    public Map<String, String> quarantine() {
-        return Collections.unmodifiableMap(quarantine);
+    /** Returns the records that could not be read. */
+    public Quarantine quarantine() {
+        return quarantine;
     }
 
     boolean quarantined(AppId id) {
-        return quarantine.containsKey(StateKey.app(id));
+        return quarantine.contains(StateKey.APP.of(id));
     }
 
     /** How many instances of an app may be running whose records cannot be read. */
     int quarantinedInstances(AppId id) {
-        if (quarantine.isEmpty()) {
+        if (quarantine.errors().isEmpty()) {
             return 0;
         }
-        var prefix = StateKey.INSTANCE + id.taskPrefix() + ".instance-";
-        return (int) quarantine.keySet().stream()
-                .filter(key -> key.startsWith(prefix))
-                .count();
+        var prefix = StateKey.INSTANCE.prefix() + id.taskPrefix() + ".instance-";
+        return quarantine.errors().subMap(prefix, prefix + Character.MAX_VALUE).size();
     }
 
     void put(Group group) {
         restore(group);
-        writer.put(StateKey.GROUP + group.path(), StateCodec.write(group));
+        writer.put(StateKey.GROUP.of(group.path()), StateCodec.write(group));
     }
 
     void remove(GroupPath path) {
         groups.remove(path.prefix());
-        writer.delete(StateKey.GROUP + path);
+        writer.delete(StateKey.GROUP.of(path));
     }
 
     void put(App app) {
         var before = app(app.id());
         keep(app);
         var stored = Blob.utf8(JsonText.print(StateCodec.write(app)));
-        writer.put(StateKey.app(app.id()), stored);
+        writer.put(StateKey.APP.of(app.id()), stored);
         versions.put(app.id(), app.version(), stored, history(app.id()).lastHealthy());
         listeners.forEach(listener -> listener.appChanged(before, Optional.of(app)));
         touched.add(app.id());
@@ -244,11 +243,10 @@ public final class ServiceState {
             listeners.forEach(listener -> listener.appChanged(Optional.of(app), Optional.empty()));
         });
         notifyIfTerminated(id);
-        quarantine.remove(StateKey.app(id));
-        writer.delete(StateKey.app(id));
+        quarantine.delete(StateKey.APP.of(id));
         versions.remove(id);
         if (histories.remove(id) != null) {
-            writer.delete(StateKey.history(id));
+            writer.delete(StateKey.HISTORY.of(id));
         }
         touched.add(id);
     }
@@ -257,7 +255,7 @@ public final class ServiceState {
         var before = instances.put(instance);
         if (!before.equals(Optional.of(instance))) {
             listeners.forEach(listener -> listener.instanceChanged(before, Optional.of(instance)));
-            writer.put(StateKey.instance(instance.taskId()), () -> StateCodec.write(instance));
+            writer.put(StateKey.INSTANCE.of(instance.taskId()), () -> StateCodec.write(instance));
             touched.add(instance.appId());
         }
     }
@@ -273,13 +271,13 @@ public final class ServiceState {
         listeners.forEach(listener -> listener.instanceChanged(Optional.of(instance), Optional.empty()));
         notifyIfTerminated(instance.appId());
         releaseRole(instance.appId());
-        writer.delete(StateKey.instance(instance.taskId()));
+        writer.delete(StateKey.INSTANCE.of(instance.taskId()));
         touched.add(instance.appId());
     }
 
     void put(Deployment deployment) {
         restore(deployment);
-        writer.put(StateKey.deployment(deployment.id()), StateCodec.write(deployment));
+        writer.put(StateKey.DEPLOYMENT.of(deployment.id()), StateCodec.write(deployment));
         deployment.steps().forEach(step -> touched.add(step.appId()));
     }
 
@@ -309,23 +307,20 @@ public final class ServiceState {
             releaseRole(step.appId());
             touched.add(step.appId());
         }
-        writer.delete(StateKey.deployment(deployment.id()));
+        writer.delete(StateKey.DEPLOYMENT.of(deployment.id()));
     }
 
     void put(AppId id, AppHistory history) {
         if (!history.equals(histories.put(id, history))) {
-            writer.put(StateKey.history(id), StateCodec.write(history));
+            writer.put(StateKey.HISTORY.of(id), StateCodec.write(history));
             touched.add(id);
         }
     }
 
     /** Whether the task's own record cannot be read; once it has ended, nobody needs that any more. */
     boolean unreadable(TaskStatus status) {
-        var key = StateKey.instance(status.taskId());
-        boolean hidden = quarantine.containsKey(key);
+        boolean hidden = quarantine.holdsTask(StateKey.INSTANCE.of(status.taskId()), status);
         if (hidden && status.state().terminal()) {
-            quarantine.remove(key);
-            writer.delete(key);
             AppId.ofTask(status.taskId().value()).ifPresent(touched::add);
         }
         return hidden;
@@ -358,10 +353,6 @@ public final class ServiceState {
         keep(app);
     }
 
-    void restore(AppId id, Instant version, Blob stored) {
-        versions.restore(id, version, stored);
-    }
-
     void restore(Instance instance) {
         instances.put(instance);
     }
@@ -377,10 +368,6 @@ public final class ServiceState {
 
     void restore(AppId id, AppHistory history) {
         histories.put(id, history);
-    }
-
-    void quarantine(String key, String why) {
-        quarantine.put(key, why);
     }
 
     /** Those that any of the given apps is locked by. */

@@ -12,6 +12,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.service.engine.Deployment.Action;
 import io.moorage.service.engine.Instance.Condition;
 import io.moorage.service.engine.Instance.Place;
@@ -20,7 +21,6 @@ import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.GroupPath;
-import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Backoff;
 import java.time.Duration;
 import java.time.Instant;
@@ -209,18 +209,7 @@ final class StateCodec {
         json.put("state", exit.state().name());
         json.put("message", exit.message());
         time(json, "at", exit.at());
-        exit.exit().ifPresent(status -> json.set("exit", writeStatus(status)));
-    }
-
-    /** Also what explanations show. */
-    static ObjectNode writeStatus(ExitStatus status) {
-        var json = JsonText.object();
-        return switch (status) {
-            case ExitStatus.Exited exited -> json.put("code", exited.code());
-            case ExitStatus.Signalled signalled -> json.put("signal", signalled.signal());
-            case ExitStatus.OutOfMemory oom -> json.put("outOfMemory", true);
-            case ExitStatus.Unknown unknown -> json.put("unknown", true);
-        };
+        exit.exit().ifPresent(status -> ExitStatusJson.NESTED.write(json.putObject("exit"), status));
     }
 
     static AppHistory readHistory(JsonNode json) {
@@ -248,18 +237,9 @@ final class StateCodec {
                 new AgentId(text(json, "agentId")),
                 text(json, "host"),
                 TaskState.valueOf(text(json, "state")),
-                Optional.ofNullable(json.get("exit")).map(StateCodec::readStatus),
+                json.optional("exit")
+                        .map(exit -> ExitStatusJson.NESTED.read(exit).orElseGet(ExitStatus.Unknown::new)),
                 text(json, "message"),
                 time(json, "at"));
-    }
-
-    private static ExitStatus readStatus(JsonNode json) {
-        if (json.has("code")) {
-            return new ExitStatus.Exited(json.get("code").intValue());
-        }
-        if (json.has("signal")) {
-            return new ExitStatus.Signalled(json.get("signal").intValue());
-        }
-        return json.has("outOfMemory") ? new ExitStatus.OutOfMemory() : new ExitStatus.Unknown();
     }
 }

@@ -1,38 +1,26 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.TaskId;
+import io.moorage.framework.state.RecordKey;
 import io.moorage.service.model.AppId;
+import io.moorage.service.model.GroupPath;
+import io.moorage.workload.volume.PersistentVolumes;
 import java.time.Instant;
 
-/** The keys of stored records. An app id has no colon and no at sign, so they are never ambiguous. */
+/** The keys of stored records. An app ID has no colon and no at sign, so they are never ambiguous. */
 final class StateKey {
-    static final String APP = "app:";
-    static final String VERSION = "version:";
-    static final String INSTANCE = "instance:";
-    static final String DEPLOYMENT = "deployment:";
-    static final String HISTORY = "history:";
-    static final String GROUP = "group:";
-    static final String CHANGE = "change:";
+    static final RecordKey<AppId> APP = new RecordKey<>("app:", AppId::value);
+    static final RecordKey<String> CHANGE = RecordKey.ofText("change:");
+    static final RecordKey<String> DEPLOYMENT = RecordKey.ofText("deployment:");
+    static final RecordKey<GroupPath> GROUP = new RecordKey<>("group:", GroupPath::toString);
+    static final RecordKey<AppId> HISTORY = new RecordKey<>("history:", AppId::value);
+    static final RecordKey<TaskId> INSTANCE = new RecordKey<>("instance:", TaskId::value);
+    static final RecordKey<String> VERSION = RecordKey.ofText("version:");
+    static final RecordKey<String> VOLUME = RecordKey.ofText(PersistentVolumes.TABLE);
 
     private StateKey() {}
 
-    static String app(AppId id) {
-        return APP + id.value();
-    }
-
     static String version(AppId id, Instant version) {
-        return VERSION + id.value() + "@" + version.toEpochMilli();
-    }
-
-    static String instance(TaskId id) {
-        return INSTANCE + id.value();
-    }
-
-    static String deployment(String id) {
-        return DEPLOYMENT + id;
-    }
-
-    static String history(AppId id) {
-        return HISTORY + id.value();
+        return VERSION.of(id.value() + "@" + version.toEpochMilli());
     }
 }

@@ -29,7 +29,7 @@ public final class AppJson {
 
     /** @param single whether it is asked for alone; then tasks and the last failure come with it */
     ObjectNode info(App app, Call call, boolean single) {
-        var json = withVersion(app, AppWriter.write(app.definition()));
+        var json = definition(app);
         var instances = engine.state().instances(app.id());
         counts(json, instances);
         deployments(json, app);
@@ -52,7 +52,9 @@ public final class AppJson {
         if (embeds(call, EXPLAIN)) {
             json.set(
                     EXPLAIN,
-                    ExplainJson.write(engine.explain(app, now), engine.state().quarantine()));
+                    ExplainJson.write(
+                            engine.explain(app, now),
+                            engine.state().quarantine().errors()));
             ProgressJson.explain(json.withObjectProperty(EXPLAIN), engine, app, now);
         }
         return json;
@@ -60,14 +62,12 @@ public final class AppJson {
 
     /** An earlier version has no status: its ID may belong to another tenant by now. */
     ObjectNode inGroup(App app, Call call) {
-        return engine.state().app(app.id()).equals(Optional.of(app))
-                ? info(app, call, false)
-                : withVersion(app, AppWriter.write(app.definition()));
+        return engine.state().app(app.id()).equals(Optional.of(app)) ? info(app, call, false) : definition(app);
     }
 
     /** The answer to a creation: nothing has been started yet. */
     ObjectNode fresh(App app) {
-        var json = withVersion(app, AppWriter.write(app.definition()));
+        var json = definition(app);
         counts(json, List.of());
         deployments(json, app);
         json.putArray("tasks");
@@ -76,10 +76,7 @@ public final class AppJson {
 
     /** Returns the definition of an app or pod with its version. */
     public static ObjectNode definition(App app) {
-        return withVersion(app, AppWriter.write(app.definition()));
-    }
-
-    static ObjectNode withVersion(App app, ObjectNode json) {
+        var json = AppWriter.write(app.definition());
         if (app.definition().isPod()) {
             return json.put("version", Timestamps.print(app.version()));
         }

@@ -13,7 +13,6 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppId;
-import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
@@ -116,7 +115,7 @@ record AppRoutes(ServiceEngine engine) {
         var app = app(engine.view(turn), appId(path));
         return engine.view(turn)
                 .version(app.id(), version)
-                .map(found -> Answer.json(200, AppJson.withVersion(found, AppWriter.write(found.definition()))))
+                .map(found -> Answer.json(200, AppJson.definition(found)))
                 .orElseGet(() ->
                         Answer.message(404, "App '%s' does not exist in version '%s'".formatted(app.id(), version)));
     }

@@ -1,7 +1,7 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.ExitStatus;
+import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.Explanation;
 import io.moorage.workload.json.JsonText;
@@ -40,22 +40,12 @@ final class ExplainJson {
             if (exit.failedHealthCheck()) {
                 at.put("failedHealthCheck", true);
             }
-            exit.exit().ifPresent(status -> at.set("exit", exit(status)));
+            exit.exit().ifPresent(status -> ExitStatusJson.NESTED.write(at.putObject("exit"), status));
         });
         if (!quarantine.isEmpty()) {
             var unreadable = json.putObject("unreadableRecords");
             quarantine.forEach(unreadable::put);
         }
         return json;
-    }
-
-    private static ObjectNode exit(ExitStatus status) {
-        var json = JsonText.object();
-        return switch (status) {
-            case ExitStatus.Exited exited -> json.put("code", exited.code());
-            case ExitStatus.Signalled signalled -> json.put("signal", signalled.signal());
-            case ExitStatus.OutOfMemory oom -> json.put("outOfMemory", true);
-            case ExitStatus.Unknown unknown -> json.put("unknown", true);
-        };
     }
 }
