@@ -24,9 +24,14 @@ class DependencyRulesTest {
         "io.moorage.cron..",
         "io.moorage.batch..",
         "io.moorage.engines..",
+        "io.moorage.framework..",
         "io.moorage.binpacking..",
         "io.moorage.plugin.."
     };
+    private static final String[] FRAMEWORKS = {
+        "io.moorage.service..", "io.moorage.cron..", "io.moorage.batch..", "io.moorage.engines.."
+    };
+    private static final String SHARED = "io.moorage.framework..";
     private static final Set<String> PF4J_FOR_PLUGINS =
             Set.of("org.pf4j.Plugin", "org.pf4j.Extension", "org.pf4j.ExtensionPoint");
 
@@ -131,7 +136,35 @@ class DependencyRulesTest {
             .as("R6: the bundled frameworks never import each other")
             .because(
                     "each is a zip of its own with its own class loader and can be left out or replaced. What to do: move what "
-                            + "two of them need to workload.")
+                            + "two of them need to frameworks/common.")
+            .allowEmptyShould(true);
+
+    @ArchTest
+    static final ArchRule R6_SHARED_CODE_SEES_NO_FRAMEWORK = noClasses()
+            .that()
+            .resideInAPackage(SHARED)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(FRAMEWORKS)
+            .as("R6: the shared framework code sees no framework")
+            .because(
+                    "every framework's zip contains it, but no zip contains another framework. What to do: pass the value in, or "
+                            + "declare an interface in frameworks/common.")
+            .allowEmptyShould(true);
+
+    @ArchTest
+    static final ArchRule R6_ONLY_FRAMEWORKS_SEE_THEIR_SHARED_CODE = noClasses()
+            .that()
+            .resideOutsideOfPackages(FRAMEWORKS)
+            .and()
+            .resideOutsideOfPackage(SHARED)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(SHARED)
+            .as("R6: only the bundled frameworks see their shared code")
+            .because(
+                    "it is not published, and only their zips contain it. What to do: use workload, which every plugin gets "
+                            + "from its host.")
             .allowEmptyShould(true);
 
     @ArchTest

@@ -15,6 +15,7 @@ class PurityRulesTest {
         "io.moorage.engine..",
         "io.moorage.grid",
         "io.moorage.workload..",
+        "io.moorage.framework..",
         "io.moorage.agent.engine..",
         "io.moorage.service.engine..",
         "io.moorage.service.autoscale..",

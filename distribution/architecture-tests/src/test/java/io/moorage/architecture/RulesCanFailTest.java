@@ -36,6 +36,7 @@ class RulesCanFailTest {
                         .failsOn("service.engine.fixture.SeesVertx")
                         .failsOn("cron.engine.fixture.SeesVertx")
                         .failsOn("batch.engine.fixture.SeesVertx")
+                        .failsOn("framework.fixture.SeesVertx")
                         .passesOn("engine.fixture.PureHandler", "master.fixture.SeesHazelcast"),
                 Proof.that("R2 outside world", PurityRulesTest.R2_PURE_CODE_HAS_NO_THREADS_FILES_OR_SOCKETS)
                         .failsOn("engine.fixture.TouchesOutsideWorld")
@@ -45,6 +46,7 @@ class RulesCanFailTest {
                         .failsOn("service.engine.fixture.StartsThread")
                         .failsOn("cron.engine.fixture.StartsThread")
                         .failsOn("batch.engine.fixture.StartsThread")
+                        .failsOn("framework.fixture.StartsThread")
                         .passesOn("engine.fixture.PureHandler"),
                 Proof.that("R2 clock and chance", PurityRulesTest.R2_PURE_CODE_READS_NO_CLOCK_AND_DRAWS_NO_RANDOMNESS)
                         .failsOn("engine.fixture.AsksClockAndChance")
@@ -54,6 +56,7 @@ class RulesCanFailTest {
                         .failsOn("service.engine.fixture.ReadsClock")
                         .failsOn("cron.engine.fixture.ReadsClock")
                         .failsOn("batch.engine.fixture.ReadsClock")
+                        .failsOn("framework.fixture.ReadsClock")
                         .passesOn("engine.fixture.PureHandler"),
                 Proof.that("R3 immutable", StateRulesTest.R3_STATE_IS_IMMUTABLE)
                         .failsOn("engine.state.fixture.MutableState")
@@ -78,18 +81,27 @@ class RulesCanFailTest {
                         .failsOn("service.fixture.PluginSeesMaster")
                         .failsOn("cron.fixture.PluginSeesMaster")
                         .failsOn("batch.fixture.PluginSeesMaster")
+                        .failsOn("framework.fixture.PluginSeesMaster")
                         .failsOn("plugin.example.fixture.PluginSeesMaster")
+                        .passesOn("cron.fixture.SeesSharedCode")
                         .passesOn("service.fixture.WellBehavedPlugin", "service.fixture.WellBehavedPlugin$Point"),
                 Proof.that("R5 libraries", DependencyRulesTest.R5_PLUGINS_SEE_NO_LIBRARY_OF_THE_HOST)
                         .failsOn("service.fixture.PluginSeesHost")
                         .failsOn("service.fixture.PluginSeesLogback")
                         .failsOn("cron.fixture.PluginSeesLogback")
                         .failsOn("batch.fixture.PluginSeesLogback")
+                        .failsOn("framework.fixture.PluginSeesLogback")
                         .failsOn("plugin.example.fixture.PluginSeesLogback")
                         .passesOn("service.fixture.WellBehavedPlugin", "service.fixture.WellBehavedPlugin$Point"),
                 Proof.that("R6", DependencyRulesTest.R6_FRAMEWORKS_NEVER_IMPORT_EACH_OTHER)
                         .failsOn("cron.fixture.CronSeesService", "service.fixture.WellBehavedPlugin")
                         .passesOn("service.fixture.WellBehavedPlugin", "cron.engine.fixture.ReadsClock"),
+                Proof.that("R6 shared code", DependencyRulesTest.R6_SHARED_CODE_SEES_NO_FRAMEWORK)
+                        .failsOn("framework.fixture.SeesService")
+                        .passesOn("framework.fixture.SharedPart", "cron.fixture.SeesSharedCode"),
+                Proof.that("R6 users of shared code", DependencyRulesTest.R6_ONLY_FRAMEWORKS_SEE_THEIR_SHARED_CODE)
+                        .failsOn("plugin.example.fixture.SeesSharedCode")
+                        .passesOn("framework.fixture.SharedPart", "cron.fixture.SeesSharedCode"),
                 Proof.that("R7", DependencyRulesTest.R7_NO_PACKAGE_CYCLES)
                         .failsOn("client.fixture.one.One", "client.fixture.two.Two")
                         .passesOn("engine.fixture.SeesMaster", "master.fixture.MasterPart"),

@@ -30,8 +30,8 @@ public final class AppReader {
     }
 
     /** Reads a pod if the definition has containers, and otherwise an app. */
-    public static Result<AppDefinition> readAppOrPod(JsonNode node) {
-        return node.has("containers") ? PodReader.read(node, Optional.empty()) : read(node, Optional.empty());
+    public static Result<AppDefinition> readAppOrPod(JsonNode json) {
+        return json.has("containers") ? PodReader.read(json, Optional.empty()) : read(json, Optional.empty());
     }
 
     /** The current definition with the given fields in place of its own. */
