@@ -147,7 +147,8 @@ public final class Moor {
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {
         var spec = wrong.getCommandLine().getCommandSpec();
         boolean known = spec.parent() != null;
-        String message = (spec.userObject() instanceof FlagSources sources ? sources.origin(wrong) : "") + wrong.getMessage();
+        String message =
+                (spec.userObject() instanceof FlagSources sources ? sources.origin(wrong) : "") + wrong.getMessage();
         var failed = FailedException.usage(
                 known
                         ? "Invalid arguments for '%s'.".formatted(spec.qualifiedName())

@@ -37,9 +37,11 @@ record ExecutorBenchmark(BenchCluster cluster, Report report) {
     }
 
     private static Message executor() {
-        var benchmarks = BenchExecutor.class.getProtectionDomain().getCodeSource().getLocation();
+        var benchmarks =
+                BenchExecutor.class.getProtectionDomain().getCodeSource().getLocation();
         var classPath = Stream.concat(
-                        Stream.of(System.getProperty("java.class.path").split(":", -1)).map(Path::of),
+                        Stream.of(System.getProperty("java.class.path").split(":", -1))
+                                .map(Path::of),
                         Stream.of(Path.of(URI.create(benchmarks.toString()))))
                 .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(":"));
