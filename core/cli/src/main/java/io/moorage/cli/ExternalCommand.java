@@ -24,10 +24,8 @@ record ExternalCommand(String className) implements Function<Surroundings, Objec
     @Override
     public Object apply(Surroundings surroundings) {
         var type = find().orElseThrow();
-        if (type.getClassLoader() != ExternalCommand.class.getClassLoader()) {
-            // Libraries on the class path find the command's classes and resources through this loader.
-            Thread.currentThread().setContextClassLoader(type.getClassLoader());
-        }
+        // Libraries on the class path find the command's classes and resources through this loader.
+        Thread.currentThread().setContextClassLoader(type.getClassLoader());
         try {
             return type.getConstructor(Surroundings.class).newInstance(surroundings);
         } catch (ReflectiveOperationException e) {

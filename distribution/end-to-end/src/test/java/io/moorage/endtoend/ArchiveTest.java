@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -132,6 +133,22 @@ class ArchiveTest {
     }
 
     @Test
+    void shouldRunBenchmarksThatAreNotOnTheClassPathOfServers() throws Exception {
+        // when
+        var bench = moorage.moor("bench", "simulate", "--seeds", "1");
+        var help = moorage.moor("help", "bench");
+
+        // then
+        assertThat(bench.exitCode()).as(bench.errors()).isZero();
+        assertThat(help.output()).contains("Usage: moor bench", "simulate");
+        try (var jar = new JarFile(moorage.root().resolve("moor.jar").toFile())) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("Class-Path"))
+                    .contains("lib/moorage-server")
+                    .doesNotContain("bench", "simulation", "quartz", "moorage-cron", "moorage-service");
+        }
+    }
+
+    @Test
     void shouldSayItsVersionAndItsVerbs() throws Exception {
         // when
         var version = moorage.moor("version");
@@ -144,7 +161,7 @@ class ArchiveTest {
                 .contains(Runtime.version().toString());
         assertThat(moorage.root().getFileName().toString())
                 .isEqualTo("moorage-" + version.output().split(" ", -1)[1]);
-        assertThat(help.output()).contains("Usage: moor", "up ", "describe ");
+        assertThat(help.output()).contains("Usage: moor", "up ", "describe ", "bench ");
         assertThat(test.errors()).contains("works in a source checkout only");
     }
 

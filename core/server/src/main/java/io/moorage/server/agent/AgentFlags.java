@@ -5,6 +5,8 @@ import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.MasterAddress;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -36,28 +38,16 @@ public record AgentFlags(
         boolean switchUser,
         boolean capCpus,
         Map<PluginId, Map<String, String>> pluginSettings) {
-    /** The flags of one of several agents on this host; each has a name of its own, and only one can have a port that was named. */
-    public AgentFlags named(int number, int agents) {
-        if (agents == 1) {
-            return this;
+    /** Returns the hostname of one of the agents on this host. Several agents get their number as a suffix. */
+    public String hostnameOf(int number, int agents) {
+        return hostname.orElseGet(AgentFlags::localHostname) + (agents == 1 ? "" : "-" + number);
+    }
+
+    private static String localHostname() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (IOException unnamed) {
+            return "localhost";
         }
-        String name = hostname.orElseGet(AgentPart::hostname) + "-" + number;
-        return new AgentFlags(
-                new MasterAddress(http.host(), 0),
-                insecureListen,
-                runtime,
-                resources,
-                attributes,
-                ip,
-                Optional.of(name),
-                domain,
-                clusterSecret,
-                authenticate,
-                retention,
-                executors,
-                stalls,
-                switchUser,
-                capCpus,
-                pluginSettings);
     }
 }

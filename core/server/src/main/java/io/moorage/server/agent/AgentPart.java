@@ -26,7 +26,6 @@ import io.moorage.cli.command.HostVersion;
 import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.ProcessLog;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +42,7 @@ public final class AgentPart {
     public static Agent start(
             Surroundings surroundings,
             AgentFlags flags,
+            String hostname,
             Path data,
             Resources resources,
             List<MasterAddress> masters,
@@ -64,7 +64,7 @@ public final class AgentPart {
                         .toList(),
                 new AgentSettings.Address(http.host(), http.port()),
                 flags.insecureListen(),
-                flags.hostname().orElseGet(AgentPart::hostname),
+                hostname,
                 flags.ip().orElse(LOOPBACK),
                 resources,
                 attributes(flags.attributes()),
@@ -167,14 +167,6 @@ public final class AgentPart {
                     "Invalid value for --attributes: '%s'.".formatted(said),
                     String.valueOf(malformed.getMessage()),
                     "Example: 'rack:r1;zone:z'");
-        }
-    }
-
-    static String hostname() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (IOException unnamed) {
-            return "localhost";
         }
     }
 }

@@ -25,6 +25,7 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
                 AgentPart.start(
                         surroundings,
                         flags,
+                        flags.hostnameOf(1, 1),
                         data,
                         AgentPart.resources(data, flags.resources()),
                         masters,

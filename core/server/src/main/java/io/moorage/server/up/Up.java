@@ -155,7 +155,8 @@ public final class Up implements AutoCloseable {
     private Agent startAgent(int number) throws InterruptedException {
         return AgentPart.start(
                 surroundings,
-                flags.agent().named(number, flags.agents()),
+                flags.agent(),
+                flags.agent().hostnameOf(number, flags.agents()),
                 files.agentData(number, flags.agents()),
                 shares.get(number - 1),
                 masters.addresses(),
