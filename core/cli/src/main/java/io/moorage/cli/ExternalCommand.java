@@ -24,8 +24,10 @@ record ExternalCommand(String className) implements Function<Surroundings, Objec
     @Override
     public Object apply(Surroundings surroundings) {
         var type = find().orElseThrow();
-        // Libraries on the class path find the command's classes and resources through this loader.
-        Thread.currentThread().setContextClassLoader(type.getClassLoader());
+        if (!type.getClassLoader().equals(ExternalCommand.class.getClassLoader())) {
+            // Libraries on the class path find the command's classes and resources through this loader.
+            Thread.currentThread().setContextClassLoader(type.getClassLoader());
+        }
         try {
             return type.getConstructor(Surroundings.class).newInstance(surroundings);
         } catch (ReflectiveOperationException e) {

@@ -1,5 +1,7 @@
 package io.moorage.server.master;
 
+import io.moorage.engine.EngineConfig;
+import io.moorage.master.agents.AgentLinkConfig;
 import java.time.Duration;
 
 /**
@@ -12,6 +14,11 @@ import java.time.Duration;
 public record AgentPatience(Duration reregisterTimeout, Duration pingTimeout, int pingsMissedMax) {
     private static final int PINGS_MIN = 2;
     private static final int PINGS_MAX = 1_000;
+
+    public static final AgentPatience DEFAULT = new AgentPatience(
+            EngineConfig.DEFAULT.agentReregisterTimeout(),
+            AgentLinkConfig.DEFAULT.pingInterval(),
+            AgentLinkConfig.DEFAULT.pingsMissedMax());
 
     public AgentPatience {
         pingsMissedMax = Math.clamp(pingsMissedMax, PINGS_MIN, PINGS_MAX);

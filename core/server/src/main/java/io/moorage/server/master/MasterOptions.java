@@ -3,6 +3,7 @@ package io.moorage.server.master;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.PluginId;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.engine.AllocationConfig;
@@ -10,12 +11,15 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.engine.Sorters;
 import io.moorage.engine.Sorters.Sorter;
 import io.moorage.master.MasterConfig;
+import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.http.HttpConfig.Shown;
 import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.plugins.ChosenAllocator;
 import io.moorage.master.usage.report.Prices;
 import io.moorage.server.options.HostVerb;
+import io.moorage.server.process.BundledPlugins;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -163,8 +167,8 @@ public final class MasterOptions {
         }
     }
 
-    public MasterFlags flags(
-            boolean insecureListen, Optional<FaultDomain> domain, Map<PluginId, Map<String, String>> pluginSettings) {
+    public MasterFlags flags(HostVerb verb, Path data, Optional<FaultDomain> domain, AgentPatience patience) {
+        var pluginSettings = verb.pluginSettings();
         var address = MasterAddress.parse(http, "--http");
         var asking = identity.config();
         if (gridPort < 1 || gridPort > 65_535) {
@@ -174,34 +178,29 @@ public final class MasterOptions {
                     "Example: --grid-port " + MasterConfig.GRID_PORT);
         }
         try {
-            return new MasterFlags(
-                    new HttpConfig(
-                            address.host(),
-                            address.port(),
-                            insecureListen,
-                            names,
-                            Shown.NOTHING,
-                            tls.config(asking.secret().isPresent())),
-                    trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
-                    destinations.stream().map(AllowedDestination::parse).toList(),
+            var listening = new HttpConfig(
+                    address.host(),
+                    address.port(),
+                    verb.insecureListen(),
+                    names,
+                    Shown.NOTHING,
+                    tls.config(asking.secret().isPresent()));
+            var plugins = new MasterConfig.Plugins(
+                    BundledPlugins.directories(verb.surroundings()),
+                    Map.of(),
                     pluginSettings,
-                    HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
-                    HostVerb.seconds("--offer-timeout", offerTimeout),
-                    new AllocationConfig(
-                            filterGpuResources,
-                            domain,
-                            offersMax,
-                            MinAllocatable.parse(minAllocatable),
-                            excluded,
-                            new Sorters(roleSorter.sorter, frameworkSorter.sorter, new SecureRandom().nextLong())),
-                    Math.clamp(decisionsKept, 0, 1_000),
-                    preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
-                    Optional.of(allocator).filter(name -> !name.equals("drf")).map(ChosenAllocator::parse),
-                    prices.map(Prices::parse),
-                    asking,
-                    gridPort,
-                    List.of(),
-                    false);
+                    trusted.stream().map(PluginId::new).collect(Collectors.toSet()),
+                    destinations.stream().map(AllowedDestination::parse).toList());
+            var config = MasterConfig.in(data)
+                    .listeningOn(listening)
+                    .withGridPort(gridPort)
+                    .withPlugins(plugins)
+                    .withLimits(limits(domain, patience))
+                    .withAllocator(Optional.of(allocator)
+                            .filter(name -> !name.equals("drf"))
+                            .map(ChosenAllocator::parse))
+                    .asking(asking);
+            return new MasterFlags(config, prices.map(Prices::parse));
         } catch (IllegalArgumentException malformed) {
             throw FailedException.usage(
                     "Invalid value for --http, --http-names, --trust, --allow-http, --allocator, --offers-max, "
@@ -209,5 +208,35 @@ public final class MasterOptions {
                     String.valueOf(malformed.getMessage()),
                     "Fix the error above and retry.");
         }
+    }
+
+    private MasterConfig.Limits limits(Optional<FaultDomain> domain, AgentPatience patience) {
+        var defaults = MasterConfig.Limits.DEFAULT;
+        return new MasterConfig.Limits(
+                new EngineConfig(
+                        patience.reregisterTimeout(),
+                        patience.awayMax(),
+                        HostVerb.seconds("--registry-max-agent-age", unreachableAgentAge, AGE_SECONDS_MAX),
+                        HostVerb.seconds("--offer-timeout", offerTimeout),
+                        new AllocationConfig(
+                                filterGpuResources,
+                                domain,
+                                offersMax,
+                                MinAllocatable.parse(minAllocatable),
+                                excluded,
+                                new Sorters(roleSorter.sorter, frameworkSorter.sorter, new SecureRandom().nextLong())),
+                        Math.clamp(decisionsKept, 0, 1_000),
+                        preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
+                        LaunchPolicy.NONE),
+                new AgentLinkConfig(
+                        patience.pingTimeout(),
+                        patience.pingsMissedMax(),
+                        defaults.agentLinks().fileTimeout()),
+                defaults.callbackTimeout(),
+                defaults.answerTimeout(),
+                defaults.commitTimeout(),
+                defaults.eventTurnsMax(),
+                defaults.eventChangesMax(),
+                defaults.ring());
     }
 }

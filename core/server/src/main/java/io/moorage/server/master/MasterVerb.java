@@ -6,6 +6,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.engine.state.DecidedRole;
+import io.moorage.master.MasterConfig;
 import io.moorage.master.http.HttpConfig.Shown;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.server.discovery.DnsOption;
@@ -17,6 +18,7 @@ import io.moorage.server.options.MesosVersionOption;
 import io.moorage.server.process.StartCache;
 import io.moorage.server.process.Stopping;
 import io.moorage.server.tokens.OwnerToken;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +126,10 @@ public final class MasterVerb extends HostVerb {
                     "A joining master gets the member list from the cluster.",
                     "Use --masters only for a new cluster.");
         }
-        var places =
-                masters.map(text -> MasterFlags.addresses(text, "--masters")).orElse(List.of());
+        if (join.isPresent()) {
+            return addresses(join.get(), "--join");
+        }
+        var places = masters.map(text -> addresses(text, "--masters")).orElse(List.of());
         int majority = places.size() / 2 + 1;
         if (quorum.isPresent() && quorum.get() != majority) {
             throw FailedException.usage(
@@ -136,6 +140,20 @@ public final class MasterVerb extends HostVerb {
                     "Pass the full list to every master: --masters HOST:PORT,HOST:PORT,HOST:PORT. --quorum is optional.");
         }
         return places;
+    }
+
+    private static List<MasterAddress> addresses(String text, String flag) {
+        return io.moorage.cli.client.MasterAddress.parseAll(text, flag).stream()
+                .map(address -> new MasterAddress(address.host(), address.port()))
+                .toList();
+    }
+
+    private MasterConfig placed(MasterConfig config, List<MasterAddress> places) throws IOException {
+        var named = config.listeningOn(config.http().shownAs(new Shown(hostname, cluster)));
+        if (join.isPresent()) {
+            return named.joining(places);
+        }
+        return places.isEmpty() ? named : named.among(places);
     }
 
     private static FailedException refusedWeights(String why) {
@@ -152,27 +170,24 @@ public final class MasterVerb extends HostVerb {
         applyLogFormat();
         var first = firstWeights();
         var places = places();
-        var flags = options.flags(insecureListen(), domain.domain(), pluginSettings())
-                .shownAs(new Shown(hostname, cluster));
+        var patience = new AgentPatience(
+                seconds("--agent-reregister-timeout", agentReregisterTimeout),
+                seconds("--agent-ping-timeout", agentPingTimeout),
+                agentPingsMissed);
+        var flags = options.flags(this, data(), domain.domain(), patience);
         var names = dns.listen(this);
-        var master = RunningMaster.start(
-                surroundings(),
-                data(),
-                join.map(text -> flags.join(MasterFlags.addresses(text, "--join")))
-                        .orElseGet(() -> flags.among(places)),
-                new AgentPatience(
-                        seconds("--agent-reregister-timeout", agentReregisterTimeout),
-                        seconds("--agent-ping-timeout", agentPingTimeout),
-                        agentPingsMissed),
-                log.open(data(), "master"));
+        var running = RunningMaster.start(
+                surroundings(), flags, config -> placed(config, places), log.open(data(), "master"));
+        var master = running.master();
+        var address = running.address();
         master.weighFirst(first);
-        names.ifPresent(server ->
-                server.follow(OwnerToken.access(List.of(master.address()), flags.identity(), data(), surroundings())));
-        answerLine(Json.object().put("url", master.url()).put("data", data().toString()));
-        var peers = master.master().peers();
+        names.ifPresent(
+                server -> server.follow(OwnerToken.access(List.of(address), flags.identity(), data(), surroundings())));
+        answerLine(Json.object().put("url", address.url()).put("data", data().toString()));
+        var peers = master.peers();
         int count = peers.members().size();
         say("Master listening on %s%s; data in '%s'."
-                .formatted(master.url(), count == 1 ? "" : " as one of %d".formatted(count), data()));
+                .formatted(address.url(), count == 1 ? "" : " as one of %d".formatted(count), data()));
         if (!peers.isMember()) {
             say("Waiting to be added to the cluster. Run: moor masters add %s".formatted(peers.self()));
         }

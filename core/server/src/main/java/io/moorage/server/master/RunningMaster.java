@@ -1,43 +1,40 @@
 package io.moorage.server.master;
 
-import io.moorage.api.Role;
+import io.moorage.cli.client.Authorities;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.master.Master;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import io.moorage.master.MasterConfig;
+import io.moorage.trust.Certificates;
+import java.io.IOException;
+import java.nio.file.Files;
 
-/** A master alone. */
-public record RunningMaster(Master master, MasterAddress address) implements AutoCloseable {
-    public static RunningMaster start(
-            Surroundings surroundings, Path data, MasterFlags flags, AgentPatience patience, ProcessLog log) {
-        Master master = MasterPart.start(surroundings, data, flags, false, AgentTimes.limits(flags, patience), log);
-        return new RunningMaster(
-                master,
-                new MasterAddress(
-                        flags.http().host(),
-                        master.port(),
-                        flags.identity().secret().isPresent()));
+/** A master in this process. */
+public record RunningMaster(Master master, MasterAddress address) {
+    /** Adds the settings that differ between {@code moor master} and {@code moor up}. */
+    public interface Setup {
+        MasterConfig apply(MasterConfig config) throws IOException;
     }
 
-    public String url() {
-        return address.url();
-    }
-
-    /** As {@link Master#weighFirst}. */
-    public void weighFirst(Map<Role, Double> weights) {
-        master.weighFirst(weights);
-    }
-
-    /** As {@link Master#ended}. */
-    public CompletableFuture<String> ended() {
-        return master.ended();
-    }
-
-    @Override
-    public void close() {
-        master.close();
+    public static RunningMaster start(Surroundings surroundings, MasterFlags flags, Setup setup, ProcessLog log) {
+        try {
+            var master = Master.start(setup.apply(flags.config()), log);
+            flags.prices().ifPresent(master.usageReports()::setPrices);
+            boolean secure = flags.identity().secret().isPresent();
+            if (secure) {
+                var authority = flags.config().dataDir().resolve("authority.pem");
+                new Authorities(surroundings).remember(Certificates.parse(Files.readString(authority)));
+            }
+            return new RunningMaster(master, new MasterAddress(flags.http().host(), master.port(), secure));
+        } catch (IOException | IllegalArgumentException broken) {
+            throw FailedException.refused(
+                    "Cannot start the master on %s:%d."
+                            .formatted(flags.http().host(), flags.http().port()),
+                    String.valueOf(broken.getMessage()),
+                    "Fix the error above and retry. Use --http HOST:PORT to change the port or --data DIR to "
+                            + "change the directory.");
+        }
     }
 }

@@ -69,11 +69,11 @@ public abstract class HostVerb extends Verb implements FlagSources {
                 .normalize();
     }
 
-    protected Map<PluginId, Map<String, String>> pluginSettings() {
+    public Map<PluginId, Map<String, String>> pluginSettings() {
         return plugins.byPlugin();
     }
 
-    protected boolean insecureListen() {
+    public boolean insecureListen() {
         return insecureListen;
     }
 

@@ -225,7 +225,7 @@ public final class Up implements AutoCloseable {
 
     /** A bundled plugin that rejects its settings keeps the master from ever becoming ready. */
     private boolean configuredPluginFailed() {
-        var configured = flags.master().pluginSettings().keySet().stream()
+        var configured = flags.master().config().plugins().settings().keySet().stream()
                 .map(PluginId::value)
                 .toList();
         return !configured.isEmpty()

@@ -3,8 +3,7 @@ package io.moorage.server.up;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.ProcessLog;
-import io.moorage.server.master.AgentTimes;
-import io.moorage.server.master.MasterPart;
+import io.moorage.server.master.RunningMaster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,17 +24,8 @@ record UpMasters(
         if (!addresses.isEmpty()) {
             return new MasterProcesses(surroundings, flags, addresses).start();
         }
-        var master = MasterPart.start(
-                surroundings,
-                new UpFiles(flags.data()).masterData(),
-                flags.master(),
-                true,
-                AgentTimes.limits(flags.master()),
-                log);
-        var address = new MasterAddress(
-                flags.master().http().host(),
-                master.port(),
-                flags.master().identity().secret().isPresent());
-        return new UpMasters(List.of(address), master.ready(), master.ended(), master);
+        var running = RunningMaster.start(surroundings, flags.master(), config -> config.needingAgent(true), log);
+        var master = running.master();
+        return new UpMasters(List.of(running.address()), master.ready(), master.ended(), master);
     }
 }

@@ -7,6 +7,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Words;
 import io.moorage.server.agent.AgentOptions;
 import io.moorage.server.discovery.DnsOption;
+import io.moorage.server.master.AgentPatience;
 import io.moorage.server.master.MasterOptions;
 import io.moorage.server.options.ConfigFile;
 import io.moorage.server.options.DomainOption;
@@ -99,7 +100,7 @@ public final class UpVerb extends HostVerb {
 
     private ExitCode inForeground(long startedAt) throws InterruptedException {
         applyLogFormat();
-        var ofMaster = master.flags(insecureListen(), domain.domain(), pluginSettings());
+        var ofMaster = master.flags(this, new UpFiles(data()).masterData(), domain.domain(), AgentPatience.DEFAULT);
         var flags = new UpFlags(
                 ofMaster,
                 data(),
