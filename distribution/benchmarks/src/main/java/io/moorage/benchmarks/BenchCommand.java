@@ -1,5 +1,6 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.Surroundings;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,5 +1,10 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.benchmarks.frameworks.BrowserTab;
+import io.moorage.benchmarks.frameworks.ConsoleLoad;
+import io.moorage.benchmarks.report.Figures;
+import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpClient;

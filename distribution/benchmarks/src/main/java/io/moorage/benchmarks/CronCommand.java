@@ -1,5 +1,10 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.benchmarks.frameworks.CronBenchmark;
+import io.moorage.benchmarks.frameworks.QuartzPeer;
+import io.moorage.benchmarks.frameworks.ScheduleHeap;
+import io.moorage.benchmarks.report.Report;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,5 +1,8 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.FailoverBenchmark;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;

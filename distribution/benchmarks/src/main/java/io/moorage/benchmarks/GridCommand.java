@@ -1,5 +1,7 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.GridBenchmark;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

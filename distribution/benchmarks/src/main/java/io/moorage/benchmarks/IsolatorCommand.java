@@ -1,6 +1,9 @@
 package io.moorage.benchmarks;
 
 import io.moorage.agent.runtime.extension.ExtensionException;
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.tasks.IsolatorBenchmark;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,5 +1,12 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.FirstLines;
+import io.moorage.benchmarks.cluster.TaskEvents;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.StartBenchmark;
+import io.moorage.benchmarks.tasks.DockerBenchmark;
+import io.moorage.benchmarks.tasks.LaunchBenchmark;
 import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
 import picocli.CommandLine.Command;

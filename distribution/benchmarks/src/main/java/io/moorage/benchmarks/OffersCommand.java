@@ -1,5 +1,9 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.offers.OfferBenchmark;
+import io.moorage.benchmarks.offers.OfferWorkload;
+import io.moorage.benchmarks.offers.PlacementBenchmark;
+import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,5 +1,8 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.RestartBenchmark;
 import java.io.IOException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;

@@ -1,5 +1,8 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.benchmarks.frameworks.ServicesBenchmark;
+import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

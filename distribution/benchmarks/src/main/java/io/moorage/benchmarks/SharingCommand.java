@@ -1,5 +1,9 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.offers.SharingBenchmark;
+import io.moorage.benchmarks.offers.SharingPlot;
+import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

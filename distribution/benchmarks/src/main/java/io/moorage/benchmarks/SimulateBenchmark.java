@@ -1,5 +1,7 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.report.ProcessFigures;
+import io.moorage.benchmarks.report.Report;
 import io.moorage.simulation.RandomWorld;
 import java.time.Duration;
 

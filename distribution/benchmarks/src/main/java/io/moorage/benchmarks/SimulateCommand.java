@@ -1,5 +1,6 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.report.Report;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

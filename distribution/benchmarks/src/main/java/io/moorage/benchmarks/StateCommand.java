@@ -1,5 +1,8 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.StateBenchmark;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -1,5 +1,9 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.cluster.TaskEvents;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.tasks.SteadyBenchmark;
 import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
 import java.time.Duration;

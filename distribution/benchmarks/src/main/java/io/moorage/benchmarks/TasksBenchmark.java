@@ -1,5 +1,10 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.benchmarks.report.CpuBreakdown;
+import io.moorage.benchmarks.report.Figures;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.tasks.TaskPeers;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.TlsBenchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import picocli.CommandLine.Command;

@@ -1,5 +1,9 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.servers.CodecCosts;
+import io.moorage.benchmarks.servers.WireBenchmark;
 import java.io.IOException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;

@@ -1,0 +1,157 @@
+package io.moorage.benchmarks.cluster;
+
+import io.moorage.benchmarks.report.ProcessFigures;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.cli.Moor;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.LocalMasters;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.server.agent.RuntimeChoice;
+import io.moorage.server.process.StartCache;
+import io.moorage.server.up.UpFiles;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An {@code up} of the benchmark's own, on a free port and data of its own; nothing of it is left after {@link #close}. */
+public final class BenchCluster implements AutoCloseable {
+    private final Surroundings surroundings;
+    private final Path folder;
+    private final boolean temporary;
+
+    private BenchCluster(Surroundings surroundings, Path folder, boolean temporary) {
+        this.surroundings = surroundings;
+        this.folder = folder;
+        this.temporary = temporary;
+    }
+
+    /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
+    public static BenchCluster in(Optional<Path> data, Surroundings surroundings) throws IOException {
+        Path folder = data.isPresent()
+                ? Files.createDirectories(data.get().toAbsolutePath())
+                : Files.createTempDirectory("moor-bench-");
+        Files.createDirectories(folder.resolve("home"));
+        return new BenchCluster(surroundings, folder, data.isEmpty());
+    }
+
+    /** Starts it; returns when it is ready, with how many milliseconds that took. */
+    public double start(RuntimeChoice runtime) {
+        return start(runtime, surroundings.environment());
+    }
+
+    /** The same, with the start-up cache if there is one, or without. */
+    public double start(boolean cache) {
+        var environment = new HashMap<>(surroundings.environment());
+        environment.put(StartCache.DECLINED, cache ? "" : "1");
+        return start(RuntimeChoice.process, environment);
+    }
+
+    /** Starts it with an agent that offers these resources, whatever the host has. */
+    public void startWithResources(String resources) {
+        start(RuntimeChoice.process, surroundings.environment(), "--resources", resources);
+    }
+
+    private double start(RuntimeChoice runtime, Map<String, String> environment, String... more) {
+        long from = System.nanoTime();
+        var up = Stream.of(
+                "up", "--detach", "--http", "127.0.0.1:0", "--runtime", runtime.name(), "--data", data().toString());
+        moor(environment, Stream.concat(up, Stream.of(more)).toArray(String[]::new));
+        return (System.nanoTime() - from) / 1e6;
+    }
+
+    /** Starts three master processes and an agent. */
+    public LocalMasters startThreeMasters() {
+        moor("up", "--detach", "--masters=3", "--http=127.0.0.1:0", "--runtime=process", "--data=" + data());
+        return new LocalMasters(data());
+    }
+
+    public void stop() {
+        moor(surroundings.environment(), "down", "--data", data().toString());
+    }
+
+    public MasterClient master() {
+        return new MasterClient(running().address(), "bench");
+    }
+
+    public int port() {
+        return running().address().port();
+    }
+
+    public ProcessFigures up() {
+        return new ProcessFigures(running().pid());
+    }
+
+    /** There is one from the first process task on. */
+    public ProcessFigures keeper() throws IOException {
+        return ProcessFigures.ofPidFile(data().resolve("agent/keeper/keeper.pid"));
+    }
+
+    /** For what a benchmark needs besides. */
+    public Path folder() {
+        return folder;
+    }
+
+    private Path data() {
+        return folder.resolve("d");
+    }
+
+    private UpFiles.Record running() {
+        return new UpFiles(data())
+                .running()
+                .orElseThrow(() -> FailedException.refused(
+                        "The benchmark cluster has stopped.",
+                        "See the log at '%s'.".formatted(new UpFiles(data()).log()),
+                        "Use --data DIR to keep the log."));
+    }
+
+    /** Runs a verb that asks this cluster. */
+    public void moor(String... arguments) {
+        moor(surroundings.environment(), arguments);
+    }
+
+    private void moor(Map<String, String> environment, String... arguments) {
+        var printed = new ByteArrayOutputStream();
+        var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        var quiet = new Surroundings(
+                stream, stream, environment, folder.resolve("home"), surroundings.clock(), List.of(arguments));
+        int code = Moor.run(quiet, arguments);
+        if (code != 0) {
+            throw FailedException.refused(
+                    "'moor %s' exited with code %d.".formatted(arguments[0], code),
+                    printed.toString(StandardCharsets.UTF_8),
+                    "Fix the error above and rerun the benchmark.");
+        }
+    }
+
+    /** Reports the memory and CPU time of its processes. */
+    public void reportUsage(RuntimeChoice runtime, Report report) throws IOException {
+        report.single("rssUpMib", "memory of moor up", up().residentMib(), "MiB");
+        report.put("cpuUpSeconds", up().cpuSeconds());
+        if (runtime != RuntimeChoice.docker) {
+            report.single("rssKeeperMib", "memory of the keeper", keeper().residentMib(), "MiB");
+            report.put("cpuKeeperSeconds", keeper().cpuSeconds());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        moor(surroundings.environment(), "down", "--purge", "--data", data().toString());
+        if (temporary) {
+            try (var all = Files.walk(folder)) {
+                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(path);
+                }
+            }
+        }
+    }
+}

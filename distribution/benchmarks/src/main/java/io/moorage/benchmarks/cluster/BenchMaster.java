@@ -1,0 +1,145 @@
+package io.moorage.benchmarks.cluster;
+
+import io.moorage.benchmarks.report.ProcessFigures;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.server.process.Background;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/** A {@code moor master} in a process of its own, with the launcher's flags for it, on a free port. */
+public final class BenchMaster implements AutoCloseable {
+    private static final List<String> FLAGS = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
+    private static final Duration START_MAX = Duration.ofSeconds(60);
+    private static final Duration LOOK_INTERVAL = Duration.ofMillis(20);
+
+    private final Path folder;
+    private final boolean temporary;
+    private final Process process;
+    private final MasterClient client;
+    private final int port;
+
+    private BenchMaster(Path folder, boolean temporary, Surroundings surroundings, int port, List<String> options)
+            throws IOException {
+        this.folder = folder;
+        this.temporary = temporary;
+        this.port = port;
+        client = new MasterClient(MasterAddress.parse("127.0.0.1:" + port, "bench"), "bench");
+        process = Background.start(
+                surroundings,
+                flags(),
+                Stream.concat(
+                                Stream.of(
+                                        "master",
+                                        "--http",
+                                        "127.0.0.1:" + port,
+                                        "--data",
+                                        folder.resolve("master").toString()),
+                                options.stream())
+                        .toList(),
+                folder.resolve("master.log"));
+    }
+
+    /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
+    public static BenchMaster start(Optional<Path> data, Surroundings surroundings) throws IOException {
+        var master = launch(data, surroundings, freePort(), List.of());
+        try {
+            master.awaitReady();
+            return master;
+        } catch (RuntimeException failed) {
+            master.close();
+            throw failed;
+        }
+    }
+
+    /** Starts a master without waiting for it, because one of several is not ready without the others. */
+    public static BenchMaster launch(Optional<Path> data, Surroundings surroundings, int port, List<String> options)
+            throws IOException {
+        Path folder = data.isPresent()
+                ? Files.createDirectories(data.get().toAbsolutePath())
+                : Files.createTempDirectory("moor-bench-");
+        return new BenchMaster(folder, data.isEmpty(), surroundings, port, options);
+    }
+
+    /** Sends SIGKILL. */
+    public void kill() {
+        process.destroyForcibly();
+    }
+
+    /** Those of this process, but for its heap and collector. */
+    private static List<String> flags() {
+        var flags = new ArrayList<>(FLAGS);
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> !flag.startsWith("-X"))
+                .forEach(flags::add);
+        return flags;
+    }
+
+    public static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    public void awaitReady() {
+        long end = System.nanoTime() + START_MAX.toNanos();
+        while (!client.answers() || !client.get("/moorage/v1/ready").ok()) {
+            if (!process.isAlive() || System.nanoTime() > end) {
+                throw FailedException.refused(
+                        "The benchmark master is not ready.",
+                        Background.tail(folder.resolve("master.log"), 0),
+                        "Fix the error above and rerun the benchmark.");
+            }
+            LockSupport.parkNanos(LOOK_INTERVAL.toNanos());
+        }
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
+    public MasterClient client() {
+        return client;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    public ProcessFigures figures() {
+        return new ProcessFigures(process.pid());
+    }
+
+    @Override
+    public void close() throws IOException {
+        process.destroy();
+        try {
+            if (!process.waitFor(START_MAX.toSeconds(), TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (temporary) {
+            try (var all = Files.walk(folder)) {
+                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(path);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.moorage.benchmarks.offers;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/** Draws each run's tasks over time as SVG, with a row for each slot. */
+public final class SharingPlot {
+    private static final int MARGIN = 20;
+    private static final int WIDTH = 720;
+    private static final int ROWS_HEIGHT = 64;
+    private static final int PANEL_HEIGHT = 130;
+    private static final String RAY = "#0072b2";
+    private static final String BATCH = "#d55e00";
+
+    private final StringBuilder svg = new StringBuilder();
+    private final double seconds;
+
+    private SharingPlot(double seconds) {
+        this.seconds = seconds;
+    }
+
+    public static String of(List<SharingRun> runs) {
+        var plot = new SharingPlot(
+                runs.stream().mapToDouble(SharingRun::makespan).max().orElseThrow());
+        int height = runs.size() * PANEL_HEIGHT + 30;
+        plot.rectangle(0, 0, WIDTH + 2 * MARGIN, height, "white");
+        for (int i = 0; i < runs.size(); i++) {
+            plot.panel(runs.get(i), i * PANEL_HEIGHT + 40);
+        }
+        plot.text(MARGIN, height - 10, RAY, "■ Ray task");
+        plot.text(MARGIN + 100, height - 10, BATCH, "■ Batch task");
+        plot.text(MARGIN + 210, height - 10, "black", "▼ Job submitted. Each row is one CPU.");
+        return "<svg xmlns='http://www.w3.org/2000/svg' width='%s' height='%s' font-family='sans-serif' font-size='13'>%n%s</svg>%n"
+                .formatted(WIDTH + 2 * MARGIN, height, plot.svg);
+    }
+
+    private void panel(SharingRun run, int top) {
+        text(
+                MARGIN,
+                top - 20,
+                "black",
+                String.format(
+                        Locale.ROOT,
+                        "%s: %.0f%% utilization, mean job %.1f s, finished after %.1f s",
+                        run.title(),
+                        100 * run.utilization(),
+                        run.meanJobSeconds(task -> true),
+                        run.makespan()));
+        rectangle(MARGIN, top, WIDTH, ROWS_HEIGHT, "#eee");
+        var freeAt = new double[run.slots()];
+        double rowHeight = (double) ROWS_HEIGHT / run.slots();
+        for (var task : run.tasks().stream()
+                .sorted(Comparator.comparingDouble(SharingRun.Task::start))
+                .toList()) {
+            // Ray fills the rows from the top, and batch from the bottom.
+            int row = IntStream.range(0, run.slots())
+                    .map(i -> task.onRay() ? i : run.slots() - 1 - i)
+                    .filter(i -> freeAt[i] <= task.start())
+                    .findFirst()
+                    .orElse(0);
+            freeAt[row] = task.end();
+            rectangle(
+                    x(task.start()),
+                    top + row * rowHeight,
+                    x(task.end()) - x(task.start()),
+                    rowHeight * 0.95,
+                    task.onRay() ? RAY : BATCH);
+        }
+        run.tasks().stream()
+                .mapToInt(SharingRun.Task::job)
+                .distinct()
+                .forEach(job -> text(x(job * (double) run.gap()) - 5, top - 2, job % 2 == 0 ? RAY : BATCH, "▼"));
+        for (int tick = 0; tick < seconds; tick += 10 * (int) Math.ceil(seconds / 120)) {
+            text(x(tick) - 4, top + ROWS_HEIGHT + 15, "#555", tick + " s");
+        }
+    }
+
+    private double x(double time) {
+        return MARGIN + WIDTH * time / seconds;
+    }
+
+    private void rectangle(double x, double y, double width, double height, String color) {
+        svg.append(String.format(
+                Locale.ROOT,
+                "<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='%s'/>%n",
+                x,
+                y,
+                width,
+                height,
+                color));
+    }
+
+    private void text(double x, int y, String color, String content) {
+        svg.append(String.format(Locale.ROOT, "<text x='%.1f' y='%d' fill='%s'>%s</text>%n", x, y, color, content));
+    }
+}
