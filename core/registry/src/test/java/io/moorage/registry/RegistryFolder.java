@@ -1,5 +1,6 @@
 package io.moorage.registry;
 
+import io.moorage.testing.RatisShutdown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -11,6 +12,10 @@ import java.util.List;
 
 /** What tests on real files need: free ports, copies of a folder, and the segments in it. */
 final class RegistryFolder {
+    static {
+        RatisShutdown.shorten();
+    }
+
     private RegistryFolder() {}
 
     static int freePort() {

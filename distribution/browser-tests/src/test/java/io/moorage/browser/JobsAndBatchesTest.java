@@ -126,6 +126,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("console")
     void shouldRunAJobAgainWhoseSlotsAreOver() throws IOException {
         // given a job whose only slot has passed
         createJob("once", EVERY_SECOND.replace("R//", "R1//") + ",\"command\":\"true\"");

@@ -121,6 +121,8 @@ class UserInterfaceTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("console")
     void shouldRestartAService() throws IOException {
         // given
         openService("/restarted", sleeper("/restarted", 1));
@@ -137,6 +139,8 @@ class UserInterfaceTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("console")
     void shouldKillATask() throws IOException {
         // given
         openService("/killed", sleeper("/killed", 1));
@@ -250,6 +254,8 @@ class UserInterfaceTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("console")
     void shouldSayWhyAServiceWaitsWithAmounts() throws IOException {
         // given
         openService(
@@ -277,6 +283,8 @@ class UserInterfaceTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("console")
     void shouldShowHowTasksEndedAndWhatTheyLeft() throws IOException {
         // given
         openService("/failed", """

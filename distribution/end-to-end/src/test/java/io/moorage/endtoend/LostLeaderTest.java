@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -102,6 +103,8 @@ class LostLeaderTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldGoOnWithoutTheMasterThatLed() throws Exception {
         // given: an app that a master took which does not lead
         var first = leader(List.copyOf(masters.keySet()));

@@ -28,6 +28,8 @@ class RxJavaClientTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldHearHowItsTasksEnd() {
         try (var framework = new RxFramework(URI.create(up.url() + "/api/v1/scheduler"), Optional.empty())) {
             // when

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +47,9 @@ public abstract class ContainerizerContract {
     protected static final int SIGTERM = 15;
     protected static final int SIGKILL = 9;
 
+    /** Numbers the containers of all tests, which may share a keeper. */
+    private static final AtomicInteger CONTAINERS = new AtomicInteger();
+
     /** Short: a socket may lie in it. */
     @TempDir(cleanup = org.junit.jupiter.api.io.CleanupMode.ALWAYS)
     protected Path directory;
@@ -53,7 +57,6 @@ public abstract class ContainerizerContract {
     protected Events events = new Events();
     protected Containerizer containerizer;
     private final Map<ContainerId, ContainerConfig> launched = new HashMap<>();
-    private int containers;
 
     /** A containerizer on what an earlier one, closed by now, left in {@link #directory}. */
     protected abstract Containerizer open();
@@ -609,7 +612,7 @@ public abstract class ContainerizerContract {
     }
 
     protected ContainerConfig config(CommandInfo command, SortedMap<String, String> environment, Resources resources) {
-        var id = new ContainerId("container-of-test-" + containers++);
+        var id = new ContainerId("container-of-test-" + CONTAINERS.getAndIncrement());
         var task = new TaskInfo(
                 new TaskId("task-" + id.value()),
                 "task",

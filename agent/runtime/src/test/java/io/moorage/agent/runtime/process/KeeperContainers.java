@@ -6,14 +6,15 @@ import io.moorage.agent.keeper.KeeperListener;
 import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperTaskId;
 import io.moorage.agent.keeper.LaunchToken;
+import io.moorage.agent.keeper.SignalScope;
 import io.moorage.agent.keeper.StartRequest;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,17 +54,7 @@ final class KeeperContainers {
 
     /** A start past the containerizer; the pid. */
     static long start(Path directory, ContainerConfig config) throws IOException {
-        var ignoring = new KeeperListener() {
-            @Override
-            public void started(KeeperTask task) {}
-
-            @Override
-            public void exited(KeeperTask task) {}
-
-            @Override
-            public void disconnected(String sentence) {}
-        };
-        try (var client = KeeperClient.connect(directory.resolve("keeper"), ignoring, Duration.ofSeconds(20))) {
+        try (var client = connect(directory)) {
             var request = new StartRequest(
                     new KeeperTaskId(config.containerId().value()),
                     new LaunchToken(config.token()),
@@ -77,5 +68,40 @@ final class KeeperContainers {
                     .identity()
                     .pid();
         }
+    }
+
+    /** Kills and removes every task of a keeper, if one runs, so that the next test finds it empty. */
+    static void clear(Path directory) {
+        if (keeper(directory).isEmpty()) {
+            return;
+        }
+        try (var client = connect(directory)) {
+            Await.until("the keeper has no task", () -> {
+                for (var task : client.list()) {
+                    if (task.running()) {
+                        client.signal(task.id(), 9, SignalScope.SESSION);
+                    } else {
+                        client.forget(task.id());
+                    }
+                }
+                return client.list().isEmpty();
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static KeeperClient connect(Path directory) throws IOException {
+        var ignoring = new KeeperListener() {
+            @Override
+            public void started(KeeperTask task) {}
+
+            @Override
+            public void exited(KeeperTask task) {}
+
+            @Override
+            public void disconnected(String sentence) {}
+        };
+        return KeeperClient.connect(directory.resolve("keeper"), ignoring, Await.TIMEOUT);
     }
 }

@@ -28,14 +28,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plain processes without any isolation, as an unprivileged agent runs them; a real keeper. */
 class ProcessContainerizerTest extends ContainerizerContract {
+    /** Holds the keeper that the tests of a class share, because starting its JVM takes longer than most of them. */
+    @TempDir
+    private static Path shared;
+
+    private Path keeperParent = shared;
+
+    @AfterAll
+    static void endSharedKeeper() {
+        KeeperContainers.end(shared, List.of());
+    }
+
+    /** For a test that stops the keeper or depends on its state. */
+    private void useOwnKeeper() {
+        keeperParent = directory;
+        reopen(List.of());
+    }
+
     @Override
     protected Containerizer open() {
-        var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
+        var config = ProcessConfig.in(keeperParent.resolve("keeper")).with(HostUsers.named());
         return new ProcessContainerizer(config, isolators());
     }
 
@@ -52,6 +71,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     protected void endAll(List<ContainerConfig> all) {
         containerizer.close();
         KeeperContainers.end(directory, all);
+        KeeperContainers.clear(shared);
     }
 
     /** A process without cgroup that left the session of a container whose token nobody knows is out of reach. */
@@ -63,6 +83,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldLeaveNoProcessAfterShutdown() throws Exception {
         // given: a slow worker, and an orphan that has no token, left the session and ignores SIGTERM
+        useOwnKeeper();
         var mark = mark();
         var task = shell("""
                 (setsid sh -c 'trap "sleep 0.2; touch finished; exit" TERM; sleep %1$s & wait' &)
@@ -77,7 +98,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
         // when
         int stopped = new ProcessShutdown(
                         List.of(new ProcessShutdown.Task(task.token(), pid, Duration.ofSeconds(2))),
-                        KeeperContainers.keeper(directory),
+                        KeeperContainers.keeper(keeperParent),
                         Duration.ZERO)
                 .run();
 
@@ -235,7 +256,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
         assumeRoot();
         var secret = Files.writeString(directory.resolve("secret"), "secret");
         containerizer.close();
-        var config = ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named());
+        var config = ProcessConfig.in(keeperParent.resolve("keeper")).with(HostUsers.named());
         containerizer = new ProcessContainerizer(config, List.of(new LinkingOutput(secret)));
         containerizer.recover(List.of(), events);
         var task = config(as("nobody", "echo not to be here"), path(), Resources.of(0.1, 64, 0));
@@ -295,16 +316,17 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldKeepTasksWhenKeeperIsKilled() throws IOException {
         // given
+        useOwnKeeper();
         var task = shell("while [ ! -e go ]; do sleep 0.02; done; exit 5");
         containerizer.launch(task);
         long pid = events.started(task.containerId()).pid();
-        var keeper = KeeperContainers.keeper(directory).orElseThrow();
+        var keeper = KeeperContainers.keeper(keeperParent).orElseThrow();
 
         // when
         keeper.destroyForcibly();
         Await.until(
                 "another keeper is there",
-                () -> KeeperContainers.keeper(directory)
+                () -> KeeperContainers.keeper(keeperParent)
                         .filter(next -> next.isAlive() && next.pid() != keeper.pid())
                         .isPresent());
         boolean ranOn = ProcessHandle.of(pid).isPresent();
@@ -324,19 +346,20 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldNotStartAgainWhatAKilledKeeperWasAboutToStart() throws Exception {
         // given
+        useOwnKeeper();
         var task = shell("echo once; exec sleep " + mark());
         var output = Files.createDirectories(Path.of(task.sandbox())).resolve("stdout");
         new ProcessBuilder("mkfifo", output.toString()).start().onExit().join();
         containerizer.launch(task);
         Await.until("the keeper is in the spawn", () -> spawned().isPresent());
-        var keeper = KeeperContainers.keeper(directory).orElseThrow();
+        var keeper = KeeperContainers.keeper(keeperParent).orElseThrow();
         long pid = spawned().orElseThrow().pid();
 
         // when
         keeper.destroyForcibly();
         Await.until(
                 "another keeper is there",
-                () -> KeeperContainers.keeper(directory)
+                () -> KeeperContainers.keeper(keeperParent)
                         .filter(next -> next.isAlive() && next.pid() != keeper.pid())
                         .isPresent());
         try (var reader = Files.newBufferedReader(output)) {
@@ -349,7 +372,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     }
 
     private Optional<ProcessHandle> spawned() {
-        return KeeperContainers.keeper(directory).stream()
+        return KeeperContainers.keeper(keeperParent).stream()
                 .flatMap(ProcessHandle::children)
                 .findFirst();
     }
@@ -357,10 +380,11 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldAdoptWhenAgentAndKeeperAreGone() throws IOException {
         // given
+        useOwnKeeper();
         var task = shell("while [ ! -e go ]; do sleep 0.02; done");
         containerizer.launch(task);
         long pid = events.started(task.containerId()).pid();
-        var keeper = KeeperContainers.keeper(directory).orElseThrow();
+        var keeper = KeeperContainers.keeper(keeperParent).orElseThrow();
 
         // when
         containerizer.close();
@@ -377,6 +401,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldFailLaunchesAndStayUsableWhenNoKeeperCanBeStarted() throws IOException {
         // given
+        useOwnKeeper();
         Files.writeString(directory.resolve("keeper"), "a file where the keeper's directory should be");
         var task = shell("true");
 
@@ -395,10 +420,11 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldForgetRemovedContainerSoThatKeeperEnds() {
         // given
+        useOwnKeeper();
         var task = shell("true");
         containerizer.launch(task);
         events.exited(task.containerId());
-        var keeper = KeeperContainers.keeper(directory).orElseThrow();
+        var keeper = KeeperContainers.keeper(keeperParent).orElseThrow();
 
         // when
         containerizer.remove(task.containerId());
@@ -412,6 +438,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldKeepKeeperThatHasTasks() {
         // given
+        useOwnKeeper();
         var task = shell("sleep " + mark());
         containerizer.launch(task);
         events.started(task.containerId());
@@ -427,6 +454,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldTakeNoMoreContainersThanItsBound() {
         // given
+        useOwnKeeper();
         var missing = new CommandInfo(false, "/no/such/program", List.of(), new TreeMap<>());
         for (int i = 0; i < ProcessContainerizer.CONTAINERS_MAX; i++) {
             containerizer.launch(config(missing, new TreeMap<>(), Resources.NONE));
@@ -443,6 +471,7 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Test
     void shouldDestroyTaskThatKeeperStartsForNobody() throws IOException {
         // given
+        useOwnKeeper();
         var task = shell("true");
         containerizer.launch(task);
         events.exited(task.containerId());
