@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.testing.LocalCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,6 +33,10 @@ public record Terminal(Path home, Map<String, String> environment) {
 
     public static Terminal at(FakeMaster master, Path home) {
         return new Terminal(home, Map.of("MOOR_MASTER", master.address()));
+    }
+
+    public static Terminal at(LocalCluster cluster) {
+        return new Terminal(cluster.home(), cluster.environment());
     }
 
     /** A client of the master that the last {@code up} here left its address of. */

@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.link.LinkProtocol;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ class AgentLinkTest {
 
         // then
         assertThat(agent.closed).succeedsWithin(10, TimeUnit.SECONDS);
-        Eventually.so(
+        Await.eventually(
                 "the master takes the agent for away",
                 () -> !master.agent("host-1").getBoolean("connected"));
     }
@@ -126,7 +127,7 @@ class AgentLinkTest {
 
         // then
         assertThat(agent.closed).succeedsWithin(15, TimeUnit.SECONDS).asString().contains("missed 15 pings");
-        Eventually.so("it is not connected", () -> !master.agent("host-1").getBoolean("connected"));
+        Await.eventually("it is not connected", () -> !master.agent("host-1").getBoolean("connected"));
     }
 
     @Test
@@ -138,7 +139,7 @@ class AgentLinkTest {
         agent.dead = true;
 
         // then
-        Eventually.so(
+        Await.eventually(
                 "it is not connected once it has missed its pings",
                 PINGS_TIME.plusSeconds(5),
                 () -> !master.agent("host-1").getBoolean("connected"));

@@ -8,6 +8,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.link.ToAgent;
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -136,7 +137,7 @@ class AgentRoutesTest {
             framework.acknowledge(owner, killed);
 
             // then
-            Eventually.so(
+            Await.eventually(
                     "drained",
                     () -> agent(master, agent)
                                     .getJsonObject("drain")

@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.master.plugins.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,6 @@ class AllocatorPluginTest {
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             // then
             framework.awaitUpdate("task", TaskState.TASK_RUNNING);
-            assertThat(agent).isNotNull();
             var status = master.json("/moorage/v1/allocator");
             assertThat(status.getString("name")).isEqualTo("mine");
             assertThat(status.getString("state")).isEqualTo("RUNNING");
@@ -81,8 +81,7 @@ class AllocatorPluginTest {
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             // then
             framework.awaitUpdate("task", TaskState.TASK_RUNNING);
-            assertThat(agent).isNotNull();
-            Eventually.so("it is shown", () -> {
+            Await.eventually("it is shown", () -> {
                 var status = master.json("/moorage/v1/allocator");
                 return status.getString("state").equals(state)
                         && status.getString("reason").contains(reason)
@@ -95,7 +94,7 @@ class AllocatorPluginTest {
     /** The first sentence of why nothing of the only agent is offered, as soon as that is left to the allocator. */
     private static String whyLeft(RunningMaster master) {
         var said = new AtomicReference<>("");
-        Eventually.so("the allocator is named", () -> {
+        Await.eventually("the allocator is named", () -> {
             var refusal = master.json("/moorage/v1/explain/roles/*")
                     .getJsonArray("claimants")
                     .getJsonObject(0)
@@ -113,7 +112,6 @@ class AllocatorPluginTest {
         try (var master = start("leaves-all");
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             // then
-            assertThat(agent).isNotNull();
             assertThat(whyLeft(master))
                     .contains("the framework is eligible for 4 cpus")
                     .containsPattern("Allocator's reason: agent '.+' is not for today$");
@@ -127,7 +125,6 @@ class AllocatorPluginTest {
         try (var master = start(mode);
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
             // then
-            assertThat(agent).isNotNull();
             assertThat(whyLeft(master))
                     .contains("the framework is eligible for 4 cpus")
                     .doesNotContain("Allocator's reason");

@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -101,7 +102,6 @@ class BlockedOffersTest {
 
         // when
         try (var agent = agent()) {
-            assertThat(agent).isNotNull();
             slow.await(SchedulerEvent.Offers.class);
 
             // then
@@ -117,8 +117,7 @@ class BlockedOffersTest {
 
         // when
         try (var agent = agent()) {
-            assertThat(agent).isNotNull();
-            Eventually.so("it waits", () -> master.framework("slow").getInteger("offers") == 1);
+            Await.eventually("it waits", () -> master.framework("slow").getInteger("offers") == 1);
 
             // then
             othersAreOffered();

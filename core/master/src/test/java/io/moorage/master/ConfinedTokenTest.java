@@ -16,6 +16,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class ConfinedTokenTest {
     static void start() throws IOException {
         master = RunningMaster.start(RunningMaster.config(data, Map.of("shared", new SharedPlugin()))
                 .asking(IdentityConfig.asking(Credentials.parse("ops opssecret"), Acls.parse(GRANTS))));
-        Eventually.so(
+        Await.eventually(
                 "the metrics are published",
                 () -> Asker.basic(master, "ops")
                         .ask("GET", "/metrics", "")

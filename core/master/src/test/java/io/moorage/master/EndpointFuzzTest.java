@@ -3,6 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -77,7 +78,7 @@ class EndpointFuzzTest {
             speaker(master.port()).framework().close();
             assertThat(broken).isEmpty();
             assertThat(answers).as("%d requests", seeds.get() - FIRST_SEED).containsKeys(200, 202, 400, 404);
-            Eventually.so("no stream is left", () -> streams(master) == 0);
+            Await.eventually("no stream is left", () -> streams(master) == 0);
             assertThat(heapBytes() - before).isLessThan(GROWTH_BYTES);
         }
     }

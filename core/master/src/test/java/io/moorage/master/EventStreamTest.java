@@ -6,6 +6,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -90,11 +91,11 @@ class EventStreamTest {
                 : Batch.NOTHING;
         var large = HttpRequest.BodyPublishers.ofByteArray(new byte[200_000]);
         try (var socket = open("")) {
-            Eventually.so(
+            Await.eventually(
                     "the stream is open", () -> master.get("/metrics").body().contains("moorage_event_streams 1"));
 
             // when, then
-            Eventually.so("the stream is cut off", () -> {
+            Await.eventually("the stream is cut off", () -> {
                 master.send(HttpRequest.newBuilder(master.uri("/big")).POST(large));
                 return master.get("/metrics").body().contains("moorage_event_streams 0");
             });

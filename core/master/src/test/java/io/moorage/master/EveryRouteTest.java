@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.link.ExecFrame;
+import io.moorage.testing.Await;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
@@ -273,7 +274,7 @@ class EveryRouteTest {
         assertThat(mine)
                 .extracting(line -> line.getJsonObject("asked").getString("type"))
                 .containsOnly("SUBSCRIBE");
-        Eventually.so("the launches are written down", () -> {
+        Await.eventually("the launches are written down", () -> {
             var tasks = Files.readString(data.resolve("audit-tasks.log"));
             return tasks.contains("\"type\":\"ACCEPT\"")
                     && tasks.contains("\"tasks\":1")

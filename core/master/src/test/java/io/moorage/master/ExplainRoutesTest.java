@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -34,7 +35,7 @@ class ExplainRoutesTest {
                     .value();
 
             // when
-            Eventually.so(
+            Await.eventually(
                     "the agent is there",
                     () -> master.state().getJsonArray("agents").size() == 1);
             var refusal = only(master.json(ROOT + "/frameworks/" + id + "?cpus=2&mem=512"));

@@ -21,6 +21,7 @@ import io.moorage.link.FrameOrder;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -131,7 +132,7 @@ final class FakeAgent implements AutoCloseable {
     }
 
     <T extends ToAgent> T await(Class<T> kind) {
-        long end = System.nanoTime() + Eventually.DEADLINE.toNanos();
+        long end = System.nanoTime() + Await.TIMEOUT.toNanos();
         try {
             while (true) {
                 var message = heard.poll(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);

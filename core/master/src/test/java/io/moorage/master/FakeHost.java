@@ -8,6 +8,7 @@ import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.hosting.process.HostedScheduler;
+import io.moorage.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.WebSocket;
@@ -88,7 +89,7 @@ final class FakeHost implements AutoCloseable {
     }
 
     private static <T extends ToHost> T await(Class<T> kind, BlockingQueue<ToHost> messages) {
-        long end = System.nanoTime() + Eventually.DEADLINE.toNanos();
+        long end = System.nanoTime() + Await.TIMEOUT.toNanos();
         try {
             while (true) {
                 var message = messages.poll(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -106,8 +107,7 @@ final class FakeHost implements AutoCloseable {
 
     /** Why the master closed the link. */
     String awaitClose() {
-        return closed.orTimeout(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS)
-                .join();
+        return closed.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** As a process that is killed. */

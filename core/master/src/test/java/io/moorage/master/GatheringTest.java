@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.SchedulerCall.Put;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -39,7 +40,7 @@ class GatheringTest {
                     .mapToObj(number -> CompletableFuture.supplyAsync(
                             () -> master.get("/slow/" + number), Thread::startVirtualThread))
                     .toList();
-            Eventually.so(
+            Await.eventually(
                     "all wait",
                     () -> master.json("/moorage/v1/plugins").encode().contains("\"mailbox\":" + REQUESTS));
             long turnsBefore = turns(master);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.core.Hazelcast;
 import io.moorage.api.Resources;
 import io.moorage.grid.RingBounds;
+import io.moorage.testing.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +30,7 @@ class GridTest {
             var agent = FakeAgent.registered(master.port(), "host-1", Resources.of(1, 128, 10));
 
             // then
-            Eventually.so("all is in the ring", () -> {
+            Await.eventually("all is in the ring", () -> {
                 var grid = master.json("/moorage/v1/grid");
                 return grid.getInteger("entries") > 1
                         && grid.getInteger("pages") > 0
@@ -77,12 +78,12 @@ class GridTest {
                     .terminate();
 
             // then
-            Eventually.so(
+            Await.eventually(
                     "the failure is told", () -> master.json("/moorage/v1/grid").getInteger("failures") == 1);
             assertThat(master.get("/moorage/v1/ready").statusCode()).isEqualTo(200);
             awaitGrid(master, "RUNNING");
             var agent = FakeAgent.registered(master.port(), "host-1", Resources.of(1, 128, 10));
-            Eventually.so("the new member has pages and entries", () -> {
+            Await.eventually("the new member has pages and entries", () -> {
                 var grid = master.json("/moorage/v1/grid");
                 return grid.getInteger("entries", 0) > 0
                         && grid.getInteger("pages", 0) > 0
@@ -116,7 +117,7 @@ class GridTest {
                 FakeAgent.registered(master.port(), "host-" + i, Resources.of(1, 128, 10))
                         .close();
             }
-            Eventually.so(
+            Await.eventually(
                     "all is in the ring", () -> master.json("/moorage/v1/grid").getInteger("lagTurns") == 0);
 
             // when
@@ -137,7 +138,7 @@ class GridTest {
     }
 
     private static void awaitGrid(RunningMaster master, String phase) {
-        Eventually.so(
+        Await.eventually(
                 "the grid is " + phase,
                 () -> phase.equals(master.json("/moorage/v1/grid").getString("phase")));
     }

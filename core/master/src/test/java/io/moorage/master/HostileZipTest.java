@@ -10,6 +10,7 @@ import io.moorage.hosting.SpiVersions;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.HostilePlugins;
 import io.moorage.master.zipped.StormyPlugin;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,11 +80,10 @@ class HostileZipTest {
         try (var master = RunningMaster.start(RunningMaster.shortTimeouts(data, Map.of("calm", calm)));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
-            Eventually.so(
+            Await.eventually(
                     "it is shown",
                     () -> master.plugin(mode).getString("state").equals(state)
                             && master.plugin(mode).getString("reason").contains(reason));
-            assertThat(agent).isNotNull();
             goesOn(master);
         }
     }
@@ -121,7 +121,6 @@ class HostileZipTest {
             refused(master, "leaving.zip", "'../../escaped.txt' points outside the target directory");
             refused(master, "bad-id.zip", "plugin.id is invalid");
             refused(master, "nameless.zip", "no plugin.properties at its root");
-            assertThat(agent).isNotNull();
             goesOn(master);
         }
     }
@@ -138,13 +137,12 @@ class HostileZipTest {
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(100, 100_000, 100_000))) {
             // then
             refused(master, "bomb.zip", "unpacks to more than the limit of 536870912 bytes");
-            assertThat(agent).isNotNull();
             goesOn(master);
         }
     }
 
     private static void refused(RunningMaster master, String file, String reason) {
-        Eventually.so(
+        Await.eventually(
                 file + " is refused",
                 () -> PluginZipTest.from(master, file).getString("state").equals("FAILED"));
         assertThat(PluginZipTest.from(master, file).getString("reason")).contains(reason);

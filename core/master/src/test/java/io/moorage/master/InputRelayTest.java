@@ -16,6 +16,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToAgent.InputData.Availability;
 import io.moorage.link.ToMaster;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +49,7 @@ class InputRelayTest {
         try (var master = RunningMaster.start(data, Map.of("f", framework));
                 var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
             var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
-            Eventually.so(
+            Await.eventually(
                     "a missing archive is lost", () -> read(agent, task, 0).availability() == Availability.LOST);
             agent.files.put(TaskFiles.ARCHIVE, Blob.utf8("archive").toBytes());
 
@@ -59,7 +60,7 @@ class InputRelayTest {
                 assertThat(read(other, task, 0).data()).isEqualTo(Blob.EMPTY);
             }
             agent.update(task.taskId(), TaskState.TASK_RUNNING);
-            Eventually.so(
+            Await.eventually(
                     "a running task gets nothing",
                     () -> read(agent, task, 0).data().length() == 0);
         }

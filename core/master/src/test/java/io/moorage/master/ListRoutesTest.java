@@ -3,6 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -77,7 +78,7 @@ class ListRoutesTest {
         tenants.redFramework.call(kill.formatted(tenants.redId, "red-short"));
         tenants.blueFramework.call(kill.formatted(tenants.blueId, "hidden-short"));
 
-        Eventually.so(
+        Await.eventually(
                 "both have ended",
                 () -> column(tenants.ops, "tasks?phase=ended", "status").equals(List.of("killed", "killed")));
         assertThat(tenants.red
@@ -93,7 +94,7 @@ class ListRoutesTest {
         try (var agent = FakeAgent.registered(tenants.master.port(), "host2", Resources.of(0, 1, 0))) {
             id = agent.agentId.orElseThrow().value();
         }
-        Eventually.so(
+        Await.eventually(
                 "it is a problem",
                 () -> column(tenants.red, "problems", "title").equals(List.of("Agent 'host2' is disconnected")));
 

@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.link.ToAgent;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -139,7 +140,7 @@ class MaintenanceRoutesTest {
                     .getFirst();
             assertThat(asked.agentId()).isEqualTo(agent.agentId.orElseThrow());
             assertThat(asked.unavailability().start()).isEqualTo(Instant.parse("2030-01-01T00:00:00Z"));
-            Eventually.so("the answer is shown", () -> inverseOffer(master).containsValue("ACCEPT"));
+            Await.eventually("the answer is shown", () -> inverseOffer(master).containsValue("ACCEPT"));
             assertThat(inverseOffer(master))
                     .containsEntry("frameworkId", asked.frameworkId().value())
                     .containsEntry("framework", "web")

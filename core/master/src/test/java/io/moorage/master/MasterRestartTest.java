@@ -9,6 +9,7 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.master.http.HttpConfig;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -39,7 +40,7 @@ class MasterRestartTest {
                     first.await(SchedulerEvent.Subscribed.class).frameworkId().value();
             agent = FakeAgent.registered(master.port(), "host-1", Resources.of(1, 128, 10));
             assertThat(first.awaitStart().state()).isEmpty();
-            Eventually.so(
+            Await.eventually(
                     "a turn after the put is released",
                     () -> master.agent("host-1").getBoolean("connected"));
         }
@@ -107,7 +108,7 @@ class MasterRestartTest {
         try (var master = new RunningMaster(
                 Master.start(RunningMaster.config(data, Map.of()).needingAgent(true)))) {
             // when
-            Eventually.so("only the agent is missing", () -> {
+            Await.eventually("only the agent is missing", () -> {
                 var answer = master.get("/moorage/v1/ready");
                 return answer.statusCode() == 503
                         && master.json("/moorage/v1/ready")

@@ -13,6 +13,7 @@ import io.moorage.api.Value.Ranges;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -255,7 +256,7 @@ class MesosEndpointsTest {
         try (var bytes = new GZIPInputStream(new ByteArrayInputStream(zipped.body()))) {
             assertThat(new String(bytes.readAllBytes(), StandardCharsets.UTF_8)).startsWith(plain.substring(0, 100));
         }
-        Eventually.so("what has not changed is not sent again", () -> {
+        Await.eventually("what has not changed is not sent again", () -> {
             var tag = master.get("/state").headers().firstValue("etag").orElseThrow();
             var again = master.send(HttpRequest.newBuilder(master.uri("/state")).header("if-none-match", tag));
             return again.statusCode() == 304 && again.body().isEmpty();
@@ -316,7 +317,7 @@ class MesosEndpointsTest {
         said(send("POST", "/master/reserve", form), 202, "");
         assertThat(master.get("/slaves").body()).contains("\"reserved_resources\":{\"opres\":{");
         said(send("POST", "/master/unreserve", form), 202, "");
-        Eventually.so("both operations are counted", () -> {
+        Await.eventually("both operations are counted", () -> {
             var metrics = new JsonObject(master.get("/metrics/snapshot").body());
             return metrics.getDouble("master/operations/reserve/finished") == 1
                     && metrics.getDouble("master/operations/finished") == 2

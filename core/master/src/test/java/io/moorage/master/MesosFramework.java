@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.RecordIo;
@@ -82,7 +83,7 @@ final class MesosFramework implements AutoCloseable {
 
     /** The next event of that type; what comes before it is passed over. */
     Message await(String type) {
-        long end = System.nanoTime() + Eventually.DEADLINE.toNanos();
+        long end = System.nanoTime() + Await.TIMEOUT.toNanos();
         try {
             while (true) {
                 var event = heard.poll(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.RecordIo;
@@ -85,7 +86,7 @@ final class MesosOperator implements AutoCloseable {
     Message next() {
         while (true) {
             try {
-                var event = heard.poll(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+                var event = heard.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 if (event == null) {
                     throw new AssertionError("The operator heard nothing more.");
                 }

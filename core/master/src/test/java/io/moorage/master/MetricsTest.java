@@ -7,6 +7,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.master.plugins.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class MetricsTest {
                             "PUT",
                             "/moorage/v1/quota/eng",
                             "{\"guarantees\":{\"cpus\":1},\"limits\":{\"cpus\":2},\"force\":true}");
-            Eventually.so(
+            Await.eventually(
                     "the grid is written", () -> master.get("/metrics").body().contains("moorage_ring_bytes"));
 
             // when

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import java.io.IOException;
@@ -108,7 +109,7 @@ class OperatorSightTest {
 
     /** Of the task that is over by then. */
     private static void shouldShowNoTaskThatIsOverToWhoMaySeeNone() {
-        Eventually.so(
+        Await.eventually(
                 "the task is over",
                 () -> tenants.ops
                         .ask("POST", "/api/v1", "{\"type\":\"GET_TASKS\"}")

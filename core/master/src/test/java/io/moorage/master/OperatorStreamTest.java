@@ -6,6 +6,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.master.operator.OperatorStreams;
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.json.JsonObject;
@@ -210,7 +211,7 @@ class OperatorStreamTest {
                 socket.close();
             }
         }
-        Eventually.so("streams that are closed make room for others", () -> {
+        Await.eventually("streams that are closed make room for others", () -> {
             try (var stream = MesosOperator.subscribe(master, Encoding.JSON)) {
                 return stream.status() == 200;
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.master.zipped.BurningPlugin;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.KeepingPlugin;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -55,7 +56,7 @@ class OutOfProcessTest {
 
     private static void awaitAnswer(RunningMaster master, String path, String answer) {
         // This may span the timeout of a stuck process and the start of another JVM.
-        Eventually.so(
+        Await.eventually(
                 "it answers",
                 Duration.ofSeconds(90),
                 () -> master.get(path).body().equals(answer));
@@ -84,7 +85,7 @@ class OutOfProcessTest {
             awaitAnswer(master, "/keeping", "1.0.0 has [a, b]");
             assertThat(master.plugin("keeping").getString("place")).isEqualTo("master");
             assertThat(master.framework("keeping").getString("id")).isEqualTo(framework);
-            Eventually.so("its process has ended", () -> !process.isAlive());
+            Await.eventually("its process has ended", () -> !process.isAlive());
         }
     }
 
@@ -103,7 +104,7 @@ class OutOfProcessTest {
             assertThat(first.destroyForcibly()).isTrue();
 
             // then
-            Eventually.so(
+            Await.eventually(
                     "it is told",
                     () -> master.plugin("keeping").getString("reason").contains("disconnected")
                             || master.plugin("keeping").getString("reason").contains("exited with status 137"));
@@ -115,7 +116,7 @@ class OutOfProcessTest {
             assertThat(Files.readString(data.resolve("plugin-logs/keeping.log")))
                     .contains("Connected");
         }
-        Eventually.so("its process ends with the master", () -> !second.isAlive());
+        Await.eventually("its process ends with the master", () -> !second.isAlive());
 
         // when
         try (var next = RunningMaster.start(data, Map.of())) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.KeepingPlugin;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plugins come, go and change while the master runs. */
 class PluginInstallTest {
+    private static final int UPGRADES = Boolean.getBoolean("moorage.test.full") ? 40 : 10;
+
     @TempDir
     private Path data;
 
@@ -94,7 +98,7 @@ class PluginInstallTest {
             assertThat(master.get("/keeping").body()).isEqualTo("2.0.0 has [a]");
             assertThat(master.framework("keeping").getString("id")).isEqualTo(framework);
             assertThat(rows(master, "keeping")).containsExactly("RUNNING ");
-            Eventually.so("the old zip is gone", () -> !Files.exists(first));
+            Await.eventually("the old zip is gone", () -> !Files.exists(first));
 
             // when
             var removed = remove(master, "keeping");
@@ -116,6 +120,7 @@ class PluginInstallTest {
     }
 
     @Test
+    @Tag("scenarios")
     void shouldRunTheNewVersionOnceThatIsAnsweredWhateverElseIsInstalled() throws IOException {
         try (var master = RunningMaster.start(data, Map.of())) {
             // given
@@ -124,7 +129,7 @@ class PluginInstallTest {
             var upgraded = new AtomicBoolean();
             var others = CompletableFuture.runAsync(() -> installAndRemove(master, other, upgraded::get));
 
-            for (int i = 1; i <= 40; i++) {
+            for (int i = 1; i <= UPGRADES; i++) {
                 // when
                 var version = i + ".0.0";
                 var installed = install(master, zip("keeping-%d.zip".formatted(i), version));
@@ -168,7 +173,7 @@ class PluginInstallTest {
             assertThat(refused.body())
                     .contains(how.startsWith("throws") ? "on purpose" : "has not returned within")
                     .contains("The previous version is still running.");
-            Eventually.so(
+            Await.eventually(
                     "the old one answers", () -> master.get("/keeping").body().equals("1.0.0 has [a]"));
             Files.delete(data.resolve("plugins/keeping-2.zip"));
         }
@@ -176,7 +181,7 @@ class PluginInstallTest {
         // when
         try (var again = RunningMaster.start(data, Map.of())) {
             // then
-            Eventually.so(
+            Await.eventually(
                     "the old one answers", () -> again.get("/keeping").body().equals("1.0.0 has [a]"));
         }
     }
@@ -208,7 +213,7 @@ class PluginInstallTest {
             zip("dropped.zip", "1.0.0");
 
             // then
-            Eventually.so("it is found", () -> rows(master, "keeping").equals(List.of("RUNNING ")));
+            Await.eventually("it is found", () -> rows(master, "keeping").equals(List.of("RUNNING ")));
         }
         var pinned = sha256(zip);
 
@@ -250,12 +255,12 @@ class PluginInstallTest {
 
             Files.delete(data.resolve("plugins/keeping.zip"));
 
-            Eventually.so(
+            Await.eventually(
                     "the list says so",
                     () -> master.plugin("keeping").getString("reason").contains("its zip is no longer in"));
             assertThat(master.plugin("keeping").getString("state")).isEqualTo("RUNNING");
             install(master, zip("keeping.zip", "1.0.0"));
-            Eventually.so(
+            Await.eventually(
                     "all is well again",
                     () -> master.plugin("keeping").getString("reason").isEmpty());
         }
@@ -265,12 +270,12 @@ class PluginInstallTest {
     void shouldRemoveAZipThatCannotBeReadByItsFileName() throws IOException {
         try (var master = RunningMaster.start(data, Map.of())) {
             var broken = Files.writeString(data.resolve("plugins/broken.zip"), "no zip");
-            Eventually.so("it is listed", () -> !rows(master, "").isEmpty());
+            Await.eventually("it is listed", () -> !rows(master, "").isEmpty());
 
             assertThat(remove(master, "broken.zip").statusCode()).isEqualTo(200);
 
             assertThat(broken).doesNotExist();
-            Eventually.so("it is gone", () -> rows(master, "").isEmpty());
+            Await.eventually("it is gone", () -> rows(master, "").isEmpty());
         }
     }
 
@@ -383,7 +388,7 @@ class PluginInstallTest {
                         .as(body)
                         .isEqualTo(400);
             }
-            Eventually.so(
+            Await.eventually(
                     "the newer one is refused",
                     () -> rows(master, "newer").stream()
                             .anyMatch(row -> row.contains("requires version 9.0.0")

@@ -3,6 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.master.zipped.LibraryPlugin;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -48,7 +49,7 @@ class PluginLeakTest {
             for (int i = 0; i < WARM_UP; i++) {
                 comeAndGo(master, library, i);
             }
-            Eventually.so("the first ones are collected", () -> loaders() == others);
+            Await.eventually("the first ones are collected", () -> loaders() == others);
             long heap = heapBytes();
             var threads = threads();
 
@@ -58,8 +59,8 @@ class PluginLeakTest {
             }
 
             // then
-            Eventually.so("their class loaders are collected", () -> loaders() == others);
-            Eventually.so("their threads have ended", () -> threads().equals(threads));
+            Await.eventually("their class loaders are collected", () -> loaders() == others);
+            Await.eventually("their threads have ended", () -> threads().equals(threads));
             assertThat(openFiles()).isEmpty();
             assertThat(data.resolve("plugins-unpacked")).isEmptyDirectory();
             assertThat(data.resolve("plugins")).isEmptyDirectory();

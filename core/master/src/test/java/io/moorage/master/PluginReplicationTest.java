@@ -6,6 +6,7 @@ import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.zipped.KeepingPlugin;
+import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -52,7 +53,7 @@ class PluginReplicationTest {
             var first = masters.leader();
             var standby = masters.standbys().getFirst();
             var other = masters.standbys().getLast();
-            Eventually.so(
+            Await.eventually(
                     "the standby is ready",
                     () -> send(standby, "GET", "/moorage/v1/ready", "").statusCode() == 200);
             var sha256 = PluginInstallTest.sha256(PluginZips.of("keeping", KeepingPlugin.class)
@@ -71,7 +72,7 @@ class PluginReplicationTest {
 
             // then
             assertThat(installed.statusCode()).as(installed.body()).isEqualTo(200);
-            Eventually.so(
+            Await.eventually(
                     "the third master has it", () -> Files.exists(plugins(other).resolve(sha256 + ".zip")));
             assertThat(send(first, "GET", "/moorage/v1/peer/plugins/" + sha256, "")
                             .statusCode())
@@ -85,7 +86,7 @@ class PluginReplicationTest {
 
             masters.end(first);
             var next = masters.leader();
-            Eventually.so(
+            Await.eventually(
                     "it runs with its state",
                     () -> send(next, "GET", "/keeping", "").body().endsWith("has [a]"));
 
@@ -93,7 +94,7 @@ class PluginReplicationTest {
                     .isEqualTo(200);
             masters.start(first);
             for (var master : List.of(first, standby, other)) {
-                Eventually.so(
+                Await.eventually(
                         "the zip is deleted", () -> plugins(master).toFile().list().length == 0);
             }
         }

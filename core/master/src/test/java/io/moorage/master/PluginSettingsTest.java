@@ -6,6 +6,7 @@ import io.moorage.api.PluginId;
 import io.moorage.master.plugins.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
 import io.moorage.master.zipped.GreetingPlugin;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -72,7 +73,7 @@ class PluginSettingsTest {
 
             assertThat(PluginInstallTest.remove(master, "greeting").statusCode())
                     .isEqualTo(200);
-            Eventually.so(
+            Await.eventually(
                     "the bundled plugin is back",
                     () -> master.get("/greeting").body().equals("hellohello 2"));
         }
@@ -98,7 +99,7 @@ class PluginSettingsTest {
                 .with("classes/mode.txt", "well")
                 .writeTo(data.resolve("plugins/a.zip"));
         try (var master = RunningMaster.start(config().withAllocator(Optional.of(ChosenAllocator.parse("greeting"))))) {
-            Eventually.so(
+            Await.eventually(
                     "the setting is rejected",
                     () -> master.plugin("greeting").getString("reason").contains("Unknown setting 'times'"));
         }

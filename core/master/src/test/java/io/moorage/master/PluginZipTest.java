@@ -8,6 +8,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.master.zipped.EndingPlugin;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.HostilePlugins;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -58,7 +59,7 @@ class PluginZipTest {
         // when
         try (var master = RunningMaster.start(data, Map.of())) {
             // then
-            Eventually.so(
+            Await.eventually(
                     "the good one runs",
                     () -> master.plugin("good").getString("state").equals("RUNNING"));
             assertThat(master.plugin("good").getString("version")).isEqualTo("1.2.3");
@@ -96,7 +97,7 @@ class PluginZipTest {
         try (var master = RunningMaster.start(data, Map.of())) {
             // then: what cannot run is told why
             for (var file : List.of("a.zip", "b.zip", "c.zip")) {
-                Eventually.so(
+                Await.eventually(
                         "%s has failed".formatted(file),
                         () -> from(master, file).getString("state").equals("FAILED"));
             }
@@ -107,7 +108,7 @@ class PluginZipTest {
 
             // and what runs fails on each event alone
             for (var id : List.of("on-each-event", "returns-nothing")) {
-                Eventually.so(
+                Await.eventually(
                         "%s has failed on an event".formatted(id),
                         () -> master.plugin(id).getInteger("errors") > 0);
                 var answer = master.get("/" + id);
@@ -139,7 +140,7 @@ class PluginZipTest {
         var trusting = new MasterConfig.Plugins(List.of(), Map.of(), Map.of(), Set.of(new PluginId("ending")));
         try (var master = RunningMaster.start(config.withPlugins(trusting))) {
             // then
-            Eventually.so(
+            Await.eventually(
                     "it runs", () -> master.plugin("ending").getString("state").equals("RUNNING"));
         }
     }
@@ -201,16 +202,16 @@ class PluginZipTest {
 
             // then
             assertThat(answer.statusCode()).isEqualTo(503);
-            Eventually.so(
+            Await.eventually(
                     "it is shown",
                     () -> master.plugin("slow").getString("state").equals("UNRESPONSIVE"));
-            Eventually.so(
+            Await.eventually(
                     "its framework is disconnected",
                     () -> !master.framework("slow").getBoolean("connected"));
             assertThat(master.get("/health").statusCode()).isEqualTo(200);
             hold.countDown();
             assertThat(slow.awaitStart().incarnation().startNumber()).isEqualTo(2);
-            Eventually.so("it answers again", () -> master.get("/slow").statusCode() == 200);
+            Await.eventually("it answers again", () -> master.get("/slow").statusCode() == 200);
             var plugin = master.plugin("slow");
             assertThat(plugin.getString("reason")).contains("Last stopped at", "has not returned within");
             assertThat(plugin.getJsonArray("stops").getJsonObject(0).getString("reason"))

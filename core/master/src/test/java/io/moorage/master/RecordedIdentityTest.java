@@ -3,6 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.master.identity.Acls;
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.Recordings;
@@ -131,7 +132,7 @@ class RecordedIdentityTest {
         var heard = new HashMap<String, Message>();
         while (!heard.keySet().containsAll(List.of(types))) {
             try {
-                var event = framework.heard.poll(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+                var event = framework.heard.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 assertThat(event)
                         .as("events that are to come besides %s", heard.keySet())
                         .isNotNull();

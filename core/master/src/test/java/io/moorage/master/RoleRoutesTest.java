@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -52,7 +53,8 @@ class RoleRoutesTest {
             var offers = framework.await(SchedulerEvent.Offers.class).offers();
             assertThat(offers).hasSize(1);
             assertThat(offers.getFirst().resources()).isEqualTo(Resources.of(3, 1024, 0));
-            Eventually.so("the offer counts", () -> master.json(QUOTA + "/eng").equals(new JsonObject("""
+            Await.eventually(
+                    "the offer counts", () -> master.json(QUOTA + "/eng").equals(new JsonObject("""
                                     {"role": "eng", "guarantees": {}, "limits": {"cpus": 3.0},
                                      "consumed": {"cpus": 3.0, "mem": 1024.0}, "offered": {"cpus": 3.0, "mem": 1024.0}}""")));
             assertThat(master.json(QUOTA).getJsonArray("quotas")).hasSize(1);
@@ -72,7 +74,7 @@ class RoleRoutesTest {
                     .isEqualTo(200);
 
             // then
-            Eventually.so(
+            Await.eventually(
                     "the weight is listed",
                     () -> master.json(WEIGHTS)
                             .equals(new JsonObject("{\"weights\": [{\"role\": \"eng/web\", \"weight\": 2.5}]}")));

@@ -6,6 +6,7 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.grid.RingBounds;
 import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.http.HttpConfig;
+import io.moorage.testing.RatisShutdown;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -35,6 +36,10 @@ public final class RunningMaster implements AutoCloseable {
             100,
             10_000,
             RingBounds.DEFAULT);
+
+    static {
+        RatisShutdown.shorten();
+    }
 
     final Master master;
 

@@ -9,6 +9,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.vertx.core.json.JsonObject;
@@ -285,8 +286,9 @@ class SchedulerApiTest {
         patient.close();
 
         // then
-        Eventually.so("it is over", () -> answer(call(briefId, "SUPPRESS", "")).equals("Framework cannot be found"));
-        Eventually.so(
+        Await.eventually(
+                "it is over", () -> answer(call(briefId, "SUPPRESS", "")).equals("Framework cannot be found"));
+        Await.eventually(
                 "it is awaited", () -> answer(call("patient", "SUPPRESS", "")).equals("Framework is not subscribed"));
         try (var back = MesosFramework.subscribe(master.port(), Encoding.JSON, again("patient", ""))) {
             assertThat(back.awaitId()).isEqualTo("patient");
@@ -397,7 +399,7 @@ class SchedulerApiTest {
                             .formatted(MesosFramework.value(asked, "id"));
             assertThat(framework.call(call(id, "ACCEPT_INVERSE_OFFERS", answer)).statusCode())
                     .isEqualTo(202);
-            Eventually.so("it is known", () -> said(id).equals("ACCEPT"));
+            Await.eventually("it is known", () -> said(id).equals("ACCEPT"));
             schedule("");
             framework.call(call(id, "TEARDOWN", ""));
         }
@@ -443,7 +445,7 @@ class SchedulerApiTest {
                                     .getBytes(StandardCharsets.UTF_8));
             socket.getOutputStream().write(subscribe);
             var streamId = streamId(socket.getInputStream());
-            Eventually.so(
+            Await.eventually(
                     "it is subscribed",
                     () -> answered(call(id, "SUPPRESS", ""), streamId).equals("202 "));
 

@@ -15,6 +15,7 @@ import io.moorage.hosting.process.PluginProcess;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.KeepingPlugin;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class SchedulerHostTest {
 
         void await(String text) throws InterruptedException {
             while (true) {
-                var line = said.poll(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+                var line = said.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 assertThat(line).as("a line with '%s'", text).isNotNull();
                 if (line.contains(text)) {
                     return;
@@ -82,7 +83,7 @@ class SchedulerHostTest {
     }
 
     private static void awaitRunning(RunningMaster master, String id) {
-        Eventually.so(
+        Await.eventually(
                 id + " runs",
                 () -> master.plugin(id).getString("state").equals("RUNNING")
                         && master.framework(id).getBoolean("connected"));
@@ -130,7 +131,7 @@ class SchedulerHostTest {
             }
 
             // when
-            Eventually.so(
+            Await.eventually(
                     "it waits",
                     () -> master.plugin("keeping")
                             .getString("reason")
@@ -141,7 +142,8 @@ class SchedulerHostTest {
             assertThat(master.framework("keeping").getBoolean("connected")).isFalse();
             try (var next = host(master, zip)) {
                 next.await("Connected");
-                Eventually.so("it answers", () -> master.get("/keeping").body().equals("1.0.0 has [a]"));
+                Await.eventually(
+                        "it answers", () -> master.get("/keeping").body().equals("1.0.0 has [a]"));
             }
         }
     }
@@ -168,7 +170,7 @@ class SchedulerHostTest {
         try (var next = RunningMaster.start(config.listeningOn(HttpConfig.on("127.0.0.1", port)))) {
             // then
             host.await("Connected");
-            Eventually.so("it answers", () -> next.get("/keeping").body().equals("1.0.0 has [a]"));
+            Await.eventually("it answers", () -> next.get("/keeping").body().equals("1.0.0 has [a]"));
         } finally {
             host.close();
         }
@@ -272,7 +274,7 @@ class SchedulerHostTest {
                 // then
                 again.await(ToHost.Create.class);
                 assertThat(first.awaitClose()).contains("has reconnected");
-                Eventually.so("it answers", () -> master.get("/x").statusCode() == 200);
+                Await.eventually("it answers", () -> master.get("/x").statusCode() == 200);
             }
         }
     }
@@ -335,7 +337,7 @@ class SchedulerHostTest {
             assertThat(host.awaitClose()).contains("timed out after");
             try (var next = FakeHost.hosting(master.port(), "hangs", answering("hangs"), "p2")) {
                 next.await(ToHost.Create.class);
-                Eventually.so("it answers", () -> master.get("/hangs").statusCode() == 200);
+                Await.eventually("it answers", () -> master.get("/hangs").statusCode() == 200);
             }
         }
     }

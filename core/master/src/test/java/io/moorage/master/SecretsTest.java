@@ -16,6 +16,7 @@ import io.moorage.link.ToMaster;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.testing.Await;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Keyring;
 import io.vertx.core.json.JsonObject;
@@ -92,7 +93,7 @@ class SecretsTest {
                 var third = new RunningMaster(Master.start(configs.get(2).joining(places.subList(0, 1))))) {
             expect(200, Asker.nobody(first), "PUT", "/db", BODY);
             for (var place : places.subList(1, 3)) {
-                Eventually.so(
+                Await.eventually(
                         "the master is added",
                         () -> Asker.nobody(first)
                                         .ask("PUT", "/moorage/v1/masters/" + place, "")
@@ -103,7 +104,7 @@ class SecretsTest {
             first.master.close();
 
             for (var master : List.of(second, third)) {
-                Eventually.so(
+                Await.eventually(
                         "the new leader has the key",
                         () -> master.get(ROOT).body().contains("\"keyAvailable\":true"));
             }
@@ -123,7 +124,7 @@ class SecretsTest {
 
         var secured = RunningMaster.start(config.asking(IdentityConfig.OPEN.with(file)));
         try (secured) {
-            Eventually.so(
+            Await.eventually(
                     "the secret has the new key",
                     () -> new ProcessBuilder(
                                             "grep",

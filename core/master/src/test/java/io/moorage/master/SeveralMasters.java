@@ -2,6 +2,7 @@ package io.moorage.master;
 
 import io.moorage.master.http.HttpConfig;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -64,7 +65,7 @@ final class SeveralMasters implements AutoCloseable {
 
     /** The one that leads, once one does and its plugins run. */
     MasterAddress leader() {
-        Eventually.so(
+        Await.eventually(
                 "a master leads",
                 () -> running.values().stream()
                         .anyMatch(master -> master.master.ready().isDone()));

@@ -16,6 +16,7 @@ import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -61,7 +62,7 @@ class SeveralMastersTest {
             // given
             var leader = masters.leader();
             var standby = masters.at(masters.standbys().getFirst());
-            Eventually.so(
+            Await.eventually(
                     "the standby knows the leader",
                     () -> standby.get("/moorage/v1/ready").body().contains("\"leader\":\"%s\"".formatted(leader)));
             var agent = FakeAgent.registered(leader.port(), "host-1", Resources.of(1, 128, 10));
@@ -93,7 +94,7 @@ class SeveralMastersTest {
             assertThat(standby.json("/moorage/v1/masters").getJsonArray("masters"))
                     .extracting(master -> ((JsonObject) master).getString("state"))
                     .containsExactlyInAnyOrder("LEADS", "STANDS_BY", "STANDS_BY");
-            Eventually.so(
+            Await.eventually(
                     "the leader knows the capabilities of every master",
                     () -> standby.json("/moorage/v1/masters").getJsonArray("masters").stream()
                             .allMatch(master -> ((JsonObject) master)
@@ -124,7 +125,7 @@ class SeveralMastersTest {
             var owner = "Bearer " + new Tokens(secret).ownersFrom(Instant.now());
 
             // when, then
-            Eventually.so(
+            Await.eventually(
                     "the standby asks the leader",
                     () -> client.send(
                                             HttpRequest.newBuilder(URI.create(standby))
@@ -148,7 +149,7 @@ class SeveralMastersTest {
             var standby = masters.at(masters.standbys().getFirst());
 
             // when, then
-            Eventually.so(
+            Await.eventually(
                     "it is told where the leader is",
                     () -> standby.get(HostProtocol.PATH)
                             .headers()
@@ -163,7 +164,7 @@ class SeveralMastersTest {
             // given
             var leader = masters.leader();
             var standby = masters.at(masters.standbys().getFirst());
-            Eventually.so(
+            Await.eventually(
                     "the standby knows the leader",
                     () -> standby.get("/moorage/v1/state").statusCode() == 200);
 
@@ -190,7 +191,7 @@ class SeveralMastersTest {
                     keepers.get(first).await(SchedulerEvent.Subscribed.class).frameworkId();
             var agent = FakeAgent.registered(first.port(), "host-1", Resources.of(1, 128, 10));
             var epoch = agent.epoch.orElseThrow();
-            Eventually.so(
+            Await.eventually(
                     "a turn after the put is released",
                     () -> masters.at(first).agent("host-1").getBoolean("connected"));
 
@@ -213,7 +214,7 @@ class SeveralMastersTest {
             var back = masters.start(first);
 
             // then
-            Eventually.so(
+            Await.eventually(
                     "it stands by",
                     () -> new JsonObject(back.get("/moorage/v1/ready").body())
                             .getString("leader", "")
@@ -236,10 +237,10 @@ class SeveralMastersTest {
 
             // then
             var last = masters.at(standbys.getLast());
-            Eventually.so(
+            Await.eventually(
                     "nobody leads", () -> last.get("/moorage/v1/ready").body().contains("no leader"));
             assertThat(last.get("/moorage/v1/ready").statusCode()).isEqualTo(503);
-            Eventually.so(
+            Await.eventually(
                     "and the state is not known",
                     () -> last.get("/moorage/v1/state").statusCode() == 503);
             assertThat(last.get("/state").statusCode()).isEqualTo(503);

@@ -14,6 +14,7 @@ import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -60,7 +61,7 @@ class SharedGridTest {
             var leader = masters.at(first);
             var agent = framework.runOn(leader);
             agent.update(new TaskId("finished"), TaskState.TASK_FINISHED);
-            Eventually.so(
+            Await.eventually(
                     "the task is history",
                     () -> tasks(leader, "completed_tasks").equals(List.of("finished")));
             var standbys = masters.standbys().stream().map(masters::at).toList();
@@ -122,7 +123,7 @@ class SharedGridTest {
                 masters.end(leader);
 
                 assertThat(standby.get(STATE).statusCode()).isEqualTo(503);
-                assertThat(CompletableFuture.supplyAsync(events::count)).succeedsWithin(Eventually.DEADLINE);
+                assertThat(CompletableFuture.supplyAsync(events::count)).succeedsWithin(Await.TIMEOUT);
             }
         }
     }
@@ -144,7 +145,7 @@ class SharedGridTest {
             var standby = masters.standbys().getFirst();
             var owner = new Tokens(secret).ownersFrom(Instant.now());
 
-            Eventually.so(
+            Await.eventually(
                     "the standby follows",
                     JOIN_MAX,
                     () -> get(client, standby + STATE, owner)
@@ -178,7 +179,7 @@ class SharedGridTest {
                 var agent = framework.runOn(first)) {
             // given a single master with its own grid
             agent.update(new TaskId("finished"), TaskState.TASK_FINISHED);
-            Eventually.so(
+            Await.eventually(
                     "the task is history", () -> tasks(first, "completed_tasks").size() == 1);
             awaitMembers(first, 1);
             var joining = config(data, addresses.getLast(), framework).joining(List.of(addresses.getFirst()));
@@ -205,7 +206,7 @@ class SharedGridTest {
     private static void changeMembers(RunningMaster master, String method, MasterAddress member) {
         var request = HttpRequest.newBuilder(master.uri("/moorage/v1/masters/" + member))
                 .method(method, BodyPublishers.noBody());
-        Eventually.so(method + " " + member, JOIN_MAX, () -> {
+        Await.eventually(method + " " + member, JOIN_MAX, () -> {
             var response = master.send(request);
             assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
             return true;
@@ -213,7 +214,7 @@ class SharedGridTest {
     }
 
     private static void awaitMembers(RunningMaster master, int count) {
-        Eventually.so(
+        Await.eventually(
                 "the grid's size is " + count,
                 JOIN_MAX,
                 () -> master.json("/moorage/v1/grid").getInteger("members") == count);
@@ -238,7 +239,7 @@ class SharedGridTest {
     }
 
     private static void awaitFollowing(RunningMaster standby) {
-        Eventually.so(
+        Await.eventually(
                 "the standby follows",
                 JOIN_MAX,
                 () -> standby.get(STATE).headers().firstValue(SERVED_BY).isPresent());

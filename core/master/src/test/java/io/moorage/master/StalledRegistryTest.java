@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.link.ToAgent;
 import io.moorage.master.loop.Lane;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -97,7 +98,7 @@ class StalledRegistryTest {
             framework.await(SchedulerEvent.Requested.class);
         }
         // Three of them at most are one turn, for a batch holds no more.
-        Eventually.so("too much waits", () -> metric("moorage_parked_turns") >= 7);
+        Await.eventually("too much waits", () -> metric("moorage_parked_turns") >= 7);
 
         // when
         int updates = Lane.CALLS.bound() + 500;
@@ -106,7 +107,8 @@ class StalledRegistryTest {
         }
 
         // then
-        Eventually.so("the lane is full", () -> metric("moorage_mailbox_depth{lane=\"calls\"}") == Lane.CALLS.bound());
+        Await.eventually(
+                "the lane is full", () -> metric("moorage_mailbox_depth{lane=\"calls\"}") == Lane.CALLS.bound());
         var refused = master.send(HttpRequest.newBuilder(master.uri("/moorage/v1/frameworks/none"))
                 .DELETE());
         assertThat(refused.statusCode()).isEqualTo(503);
@@ -151,9 +153,9 @@ class StalledRegistryTest {
         assertThat(start.state()).containsEntry("note", Blob.utf8("kept"));
         assertThat(start.incarnation().epoch().term()).isEqualTo(2);
         assertThat(agent.closed).succeedsWithin(10, TimeUnit.SECONDS);
-        Eventually.so("it leads in term 2", () -> master.state().getLong("term") == 2);
+        Await.eventually("it leads in term 2", () -> master.state().getLong("term") == 2);
         var again = agent.redial(master.port());
-        Eventually.so("the agent is back", () -> master.agent("host-1").getBoolean("connected"));
+        Await.eventually("the agent is back", () -> master.agent("host-1").getBoolean("connected"));
         again.close();
     }
 

@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.endpoints.ProcessLog;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ class StartAndStopTest {
             }
         };
         try (var master = start(data, loading)) {
-            Eventually.so("it leads", () -> master.get("/moorage/v1/state").statusCode() == 200);
+            Await.eventually("it leads", () -> master.get("/moorage/v1/state").statusCode() == 200);
 
             // when
             var early = master.get("/notes");

@@ -20,6 +20,7 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
+import io.moorage.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,7 +94,7 @@ public final class TestFramework implements SchedulerFactory {
     }
 
     public <T extends SchedulerEvent> T await(Class<T> kind, Predicate<T> which) {
-        long end = System.nanoTime() + Eventually.DEADLINE.toNanos();
+        long end = System.nanoTime() + Await.TIMEOUT.toNanos();
         try {
             while (true) {
                 var event = heard.poll(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -129,7 +130,7 @@ public final class TestFramework implements SchedulerFactory {
 
     Start awaitStart() {
         try {
-            return Optional.ofNullable(starts.poll(Eventually.DEADLINE.toMillis(), TimeUnit.MILLISECONDS))
+            return Optional.ofNullable(starts.poll(Await.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                     .orElseThrow(() -> new AssertionError("Framework '%s' was not started".formatted(name)));
         } catch (InterruptedException e) {
             throw new AssertionError(e);

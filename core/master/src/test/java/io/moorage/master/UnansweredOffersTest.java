@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,12 +34,11 @@ class UnansweredOffersTest {
         try (var master = RunningMaster.start(
                         RunningMaster.shortTimeouts(data, silent).withLimits(impatient));
                 var agent = FakeAgent.registered(master.port(), "host", Resources.of(4, 1_000, 1_000))) {
-            assertThat(agent).isNotNull();
 
             // then each has them, though a minute passes until an offer times out
             silent.values().forEach(plugin -> plugin.await(SchedulerEvent.Offers.class));
             for (var id : silent.keySet()) {
-                Eventually.so(
+                Await.eventually(
                         "the list says so of " + id,
                         () -> master.plugin(id)
                                 .getString("reason")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.master.identity.Acls;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ class UsageHistoryTest {
     }
 
     private static JsonObject reportAfter(RunningMaster master, Instant time) {
-        Eventually.so("usage is recorded", DEADLINE, () -> {
+        Await.eventually("usage is recorded", DEADLINE, () -> {
             var report = master.json(USAGE + "report");
             return cpuSeconds(report) > 0 && report.getInstant("to").isAfter(time);
         });
@@ -122,7 +123,7 @@ class UsageHistoryTest {
     private static void awaitCopy(Path data, MasterAddress from, MasterAddress to) {
         var names = List.of(
                 data.resolve("m" + from.port() + "/usage").toFile().list((directory, name) -> name.startsWith("10s-")));
-        Eventually.so(
+        Await.eventually(
                 "the history is copied",
                 DEADLINE,
                 () -> names.stream().allMatch(name -> Files.exists(data.resolve("m" + to.port() + "/usage/" + name))));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,17 +24,17 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
 class AgentAccessEndToEndTest {
     private final HttpClient client = HttpClient.newHttpClient();
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("batch");
-        terminal = up.terminal();
+        up = new LocalCluster("batch");
+        terminal = Terminal.at(up);
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 
@@ -67,7 +68,7 @@ class AgentAccessEndToEndTest {
                 "{\"id\":\"nap\",\"command\":\"echo here; exec sleep 600\",\"array\":1,\"cpus\":0.1,\"mem\":32}");
         assertThat(terminal.run("run", job.toString(), "--detach").errors()).isEmpty();
         var master = terminal.master().bearing(ann);
-        up.await(master, "it runs", () -> master.get("/tasks").json().toString().contains("TASK_RUNNING"));
+        up.await("it runs", () -> master.get("/tasks").json().toString().contains("TASK_RUNNING"));
         var bob = token("bob", "--role", "other");
         int port = master.get("/moorage/v1/state")
                 .json()
@@ -95,10 +96,7 @@ class AgentAccessEndToEndTest {
                         .errors())
                 .isEmpty();
         var red = token("rita", "--role", "red");
-        up.await(
-                master,
-                "the agent has the volume",
-                () -> master.get("/slaves").text().contains("ledger"));
+        up.await("the agent has the volume", () -> master.get("/slaves").text().contains("ledger"));
         assertThat(get(port, "/state", red).body()).contains("ledger");
         assertThat(get(port, "/state", bob).body()).doesNotContain("ledger", "\"red\"", "\"flags\"");
 

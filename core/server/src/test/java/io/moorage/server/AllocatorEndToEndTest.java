@@ -3,6 +3,7 @@ package io.moorage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
@@ -17,17 +18,17 @@ import org.junit.jupiter.api.condition.OS;
 class AllocatorEndToEndTest {
     private static final int INSTANCES = 6;
 
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("marathon-like", "../plugins/bin-packing-allocator");
-        terminal = up.terminal();
+        up = new LocalCluster("marathon-like", "../plugins/bin-packing-allocator");
+        terminal = Terminal.at(up);
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 

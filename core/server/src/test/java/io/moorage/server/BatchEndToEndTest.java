@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,20 +23,20 @@ import org.junit.jupiter.api.condition.OS;
 class BatchEndToEndTest {
     private static final int TASKS = Boolean.getBoolean("moorage.test.full") ? 200 : 60;
 
-    private RealUp up;
+    private LocalCluster up;
     private Path home;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("marathon-like", "batch");
+        up = new LocalCluster("marathon-like", "batch");
         home = up.home();
-        terminal = up.terminal();
+        terminal = Terminal.at(up);
         Files.createDirectories(home.resolve("ran"));
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 

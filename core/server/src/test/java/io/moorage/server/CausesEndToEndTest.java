@@ -2,6 +2,7 @@ package io.moorage.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -17,19 +18,19 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("scenarios")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "process tasks need Linux")
 class CausesEndToEndTest {
-    private static RealUp up;
+    private static LocalCluster up;
     private static TokenHolder operator;
 
     @BeforeAll
     static void start() throws IOException {
-        up = new RealUp("marathon-like", "chronos-like", "batch", "engines");
+        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines");
         up.start("--authenticate", "--resources", "cpus:4;mem:2048;disk:1024");
         TokenHolder.create(up, "cleanup --save");
         operator = TokenHolder.create(up, "operator");
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         up.close();
     }
 

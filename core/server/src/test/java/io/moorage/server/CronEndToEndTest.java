@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,7 +33,7 @@ class CronEndToEndTest {
     private static final String JOB = "/v1/scheduler/job/tick";
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     /** One line of the job: the slot that it ran for, and when it ran. */
@@ -40,12 +41,12 @@ class CronEndToEndTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("marathon-like", "chronos-like");
-        terminal = up.terminal();
+        up = new LocalCluster("marathon-like", "chronos-like");
+        terminal = Terminal.at(up);
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -17,17 +18,17 @@ import org.junit.jupiter.api.condition.OS;
 /** One of two agents of a real {@code up} is drained while {@code up} is killed, and marked gone after that. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
 class DrainEndToEndTest {
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("marathon-like");
-        terminal = up.terminal();
+        up = new LocalCluster("marathon-like");
+        terminal = Terminal.at(up);
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 
@@ -76,6 +77,8 @@ class DrainEndToEndTest {
 
     /** It ignores SIGTERM, so that the kill of {@code up} comes before its end. */
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldDrainThroughKill9AndGiveUpAnAgent() throws Exception {
         // given
         up.start("--agents", "2");

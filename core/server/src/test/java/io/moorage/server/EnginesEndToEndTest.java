@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterAll;
@@ -13,16 +14,16 @@ import org.junit.jupiter.api.Test;
 
 /** Runs small templates, and with them the supervisor script, on a real master and agent. */
 class EnginesEndToEndTest {
-    private static RealUp up;
+    private static LocalCluster up;
 
     @BeforeAll
     static void start() throws IOException {
-        up = new RealUp("engines");
+        up = new LocalCluster("engines");
         up.start();
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         up.close();
     }
 
@@ -47,11 +48,11 @@ class EnginesEndToEndTest {
         assertThat(started.output()).as(started.errors()).contains("toy://127.0.0.1:");
 
         // when
-        assertThat(up.terminal().run("scale", "toy", "0").errors()).isEmpty();
+        assertThat(Terminal.at(up).run("scale", "toy", "0").errors()).isEmpty();
 
         // then
         assertThat(up.home().resolve("journal")).hasContent("installed\nit's $0 of toy");
-        assertThat(up.terminal().run("rm", "toy").output()).contains("--purge");
+        assertThat(Terminal.at(up).run("rm", "toy").output()).contains("--purge");
     }
 
     @Test
@@ -81,7 +82,7 @@ class EnginesEndToEndTest {
                     """.formatted(image, up.home()));
 
             assertThat(started.errors()).isEmpty();
-            assertThat(up.terminal().run("rm", "boxed", "--purge").errors()).isEmpty();
+            assertThat(Terminal.at(up).run("rm", "boxed", "--purge").errors()).isEmpty();
             assertThat(up.home().resolve("stopped")).hasContent("up");
         } finally {
             shell("docker rmi -f " + image);
@@ -101,6 +102,6 @@ class EnginesEndToEndTest {
         var file = Files.writeString(
                 up.home().resolve(id + ".yaml"),
                 "kind: engine\nid: %s\ncpus: 0.1\ntemplate:\n%s".formatted(id, template.indent(2)));
-        return up.terminal().run("run", file.toString());
+        return Terminal.at(up).run("run", file.toString());
     }
 }

@@ -3,11 +3,13 @@ package io.moorage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,11 +23,13 @@ class InitVerbTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "an agent requires Linux")
+    @Tag("full")
+    @Tag("scenarios")
     void shouldPrintDefinitionsThatRunOnARealCluster() throws Exception {
-        try (var up = new RealUp("marathon-like", "chronos-like", "batch")) {
+        try (var up = new LocalCluster("marathon-like", "chronos-like", "batch")) {
             // given
             up.start("--runtime", "process");
-            var terminal = up.terminal();
+            var terminal = Terminal.at(up);
 
             // when each is submitted unchanged, and validated with its optional fields enabled
             for (String kind : List.of("service", "cron", "batch")) {

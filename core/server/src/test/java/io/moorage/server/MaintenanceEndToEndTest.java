@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Locale;
@@ -20,17 +21,17 @@ import org.junit.jupiter.api.condition.OS;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
 class MaintenanceEndToEndTest {
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("marathon-like");
-        terminal = up.terminal();
+        up = new LocalCluster("marathon-like");
+        terminal = Terminal.at(up);
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 

@@ -3,17 +3,16 @@ package io.moorage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 /** A script that would start a cluster of Mesos starts one of Moorage. */
 class MesosStartScriptTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration LOOK = Duration.ofMillis(100);
 
     private Path directory;
 
@@ -101,20 +99,12 @@ class MesosStartScriptTest {
         return new MasterClient(MasterAddress.parse(address, "test"), "test");
     }
 
-    private static JsonNode awaitAgent(MasterClient master) throws IOException {
-        long until = System.nanoTime() + PATIENCE.toNanos();
-        while (System.nanoTime() < until) {
-            try {
-                Answer answer = master.get("/slaves");
-                var agent = answer.json().path("slaves").path(0);
-                if (agent.path("active").asBoolean()) {
-                    return agent;
-                }
-            } catch (FailedException notYet) {
-                // It replays its registry.
-            }
-            LockSupport.parkNanos(LOOK.toNanos());
-        }
-        throw new AssertionError("No agent came.");
+    private static JsonNode awaitAgent(MasterClient master) {
+        return Await.atMost(PATIENCE)
+                .retryingOn(FailedException.class)
+                .until(
+                        "an active agent",
+                        () -> master.get("/slaves").json().at("/slaves/0"),
+                        agent -> agent.path("active").asBoolean());
     }
 }

@@ -3,13 +3,13 @@ package io.moorage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +55,7 @@ class OutOfProcessEndToEndTest {
         var run = terminal.run(
                 "run", Files.writeString(home.resolve("long.json"), app).toString());
         assertThat(run.errors()).isEmpty();
-        await("it runs", () -> Files.exists(file()));
+        Await.until("it runs", () -> Files.exists(file()));
         var task = ProcessHandle.of(Long.parseLong(Files.readString(file()).strip()))
                 .orElseThrow();
 
@@ -65,7 +65,7 @@ class OutOfProcessEndToEndTest {
         // then
         assertThat(moved.errors()).isEmpty();
         assertThat(moved.output()).containsPattern("Restarted service .* in process [0-9]+\\.");
-        await("it answers", () -> answers("\"tasksRunning\":1"));
+        Await.until("it answers", () -> answers("\"tasksRunning\":1"));
         var first = process();
         var upPid = upPid();
         assertThat(first.parent().map(ProcessHandle::pid)).contains(upPid);
@@ -77,7 +77,7 @@ class OutOfProcessEndToEndTest {
         kill(first);
 
         // then
-        await("another answers", () -> answers("\"tasksRunning\":1"));
+        Await.until("another answers", () -> answers("\"tasksRunning\":1"));
         var second = process();
         assertThat(second.pid()).isNotEqualTo(first.pid());
         assertThat(task.isAlive()).isTrue();
@@ -88,7 +88,7 @@ class OutOfProcessEndToEndTest {
         // then
         second.onExit().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         up();
-        await("it answers in a process of its own again", () -> answers("\"tasksRunning\":1"));
+        Await.until("it answers in a process of its own again", () -> answers("\"tasksRunning\":1"));
         assertThat(process().parent().map(ProcessHandle::pid)).contains(upPid());
 
         // when
@@ -96,7 +96,7 @@ class OutOfProcessEndToEndTest {
 
         // then
         assertThat(back.output()).containsPattern("Restarted service \\S+\\.\\n");
-        await("it answers", () -> answers("\"tasksRunning\":1"));
+        Await.until("it answers", () -> answers("\"tasksRunning\":1"));
         assertThat(task.isAlive()).isTrue();
         assertThat(Files.readAllLines(file())).as("it was started once").hasSize(1);
     }
@@ -138,17 +138,6 @@ class OutOfProcessEndToEndTest {
                     .orElseThrow();
         } catch (IOException e) {
             throw new AssertionError(e);
-        }
-    }
-
-    /** Looks again with each event of the cluster: tasks that start and end are events. */
-    private void await(String what, BooleanSupplier condition) throws Exception {
-        long until = System.nanoTime() + PATIENCE.toNanos();
-        try (var events = terminal.master().events("/moorage/v1/events")) {
-            while (!condition.getAsBoolean()) {
-                assertThat(System.nanoTime()).as(what).isLessThan(until);
-                events.next(Duration.ofSeconds(1));
-            }
         }
     }
 }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,17 +19,17 @@ import org.junit.jupiter.api.condition.OS;
 /** What an operator decided of roles, through the command line of a real {@code up} that is killed. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
 class QuotaEndToEndTest {
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("batch");
-        terminal = up.terminal();
+        up = new LocalCluster("batch");
+        terminal = Terminal.at(up);
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 
@@ -44,6 +46,8 @@ class QuotaEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldKeepQuotasWeightsPrioritiesAndReservationsThroughKill9() throws Exception {
         // given
         up.start("--preempt-after", "60");

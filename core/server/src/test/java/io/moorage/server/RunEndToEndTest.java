@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,19 +28,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(OS.LINUX)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RunEndToEndTest {
-    private final RealUp up;
+    private final LocalCluster up;
 
     RunEndToEndTest() throws IOException {
-        up = new RealUp("marathon-like", "chronos-like", "batch");
+        up = new LocalCluster("marathon-like", "chronos-like", "batch");
     }
 
     @BeforeAll
-    void start() {
+    void start() throws IOException {
         up.start();
     }
 
     @AfterAll
-    void stop() {
+    void stop() throws IOException {
         up.close();
     }
 
@@ -99,9 +100,9 @@ class RunEndToEndTest {
 
         assertThat(crash.exitCode()).isEqualTo(1);
         assertThat(crash.errors()).contains("exit code 3", "moor rollback /crash");
-        assertThat(up.terminal().run("history", "crash").output()).contains("healthy", "cmd");
-        assertThat(up.terminal().run("diff", "crash").output()).contains("~ cmd: \"sleep 600\" -> ");
-        assertThat(up.terminal().run("rollback", "crash").output()).contains("/crash is running: 1 of 1");
+        assertThat(Terminal.at(up).run("history", "crash").output()).contains("healthy", "cmd");
+        assertThat(Terminal.at(up).run("diff", "crash").output()).contains("~ cmd: \"sleep 600\" -> ");
+        assertThat(Terminal.at(up).run("rollback", "crash").output()).contains("/crash is running: 1 of 1");
         assertThat(get("/v2/apps/crash").json().at("/app/cmd").asText()).isEqualTo("sleep 600");
     }
 
@@ -110,7 +111,7 @@ class RunEndToEndTest {
         var result = run("[{id: base, cmd: x, instances: 0}, {id: huge, cmd: x, cpus: 9999, dependencies: [base]}]");
 
         assertThat(result.errors()).contains("'/huge' cannot be placed");
-        assertThat(up.terminal().run("rm", "huge").errors()).isEmpty();
+        assertThat(Terminal.at(up).run("rm", "huge").errors()).isEmpty();
     }
 
     @Test
@@ -122,11 +123,12 @@ class RunEndToEndTest {
 
         assertThat(run(group.formatted("cmd: sleep 601")).output()).contains("moor promote /shop/db");
 
-        assertThat(up.terminal().run("deployments").output()).contains("1 of 1 canaries", "waiting for earlier steps");
-        assertThat(up.terminal().run("describe", "db").output()).contains("awaiting promotion", "(old)");
-        assertThat(up.terminal().run("pause", "db").output()).contains("moor resume /shop/db");
-        assertThat(up.terminal().run("resume", "db").output()).contains("moor promote /shop/db");
-        assertThat(up.terminal().run("promote", "db").output()).contains("/shop/db is running");
+        assertThat(Terminal.at(up).run("deployments").output())
+                .contains("1 of 1 canaries", "waiting for earlier steps");
+        assertThat(Terminal.at(up).run("describe", "db").output()).contains("awaiting promotion", "(old)");
+        assertThat(Terminal.at(up).run("pause", "db").output()).contains("moor resume /shop/db");
+        assertThat(Terminal.at(up).run("resume", "db").output()).contains("moor promote /shop/db");
+        assertThat(Terminal.at(up).run("promote", "db").output()).contains("/shop/db is running");
         assertThat(get("/v2/apps/shop/front/web").json().at("/app/deployments")).isEmpty();
     }
 
@@ -145,7 +147,7 @@ class RunEndToEndTest {
     void shouldWarnOfAJobThatRunsOnlyManually() throws IOException {
         assertThat(run("{name: manual, command: true, schedule: R0//PT1H}").errors())
                 .contains("no future run");
-        assertThat(up.terminal()
+        assertThat(Terminal.at(up)
                         .master()
                         .put("/v1/scheduler/job/manual", Json.object())
                         .ok())
@@ -156,7 +158,7 @@ class RunEndToEndTest {
     void shouldEscapeControlCharacters() throws IOException {
         run("{id: escape, instances: 0, cmd: \"a\\e[31m\\x9b\"}");
 
-        assertThat(up.terminal().run("describe", "/escape").output())
+        assertThat(Terminal.at(up).run("describe", "/escape").output())
                 .contains("a\\u001B[31m\\u009B")
                 .doesNotContain("\033");
     }
@@ -165,10 +167,10 @@ class RunEndToEndTest {
     void shouldExplainThatTheOldInstanceHoldsThePort() throws Exception {
         run("{id: fixed, cmd: exec sleep 600, cpus: 0.1, requirePorts: true, ports: [31555]}");
 
-        up.terminal().run("restart", "/fixed", "--detach");
+        Terminal.at(up).run("restart", "/fixed", "--detach");
         up.await(
                 "the explanation",
-                () -> up.terminal().run("describe", "/fixed").output().contains("old instance holds port 31555"));
+                () -> Terminal.at(up).run("describe", "/fixed").output().contains("old instance holds port 31555"));
 
         assertThat(run("{id: fixed, mem: 64}", "--dry-run").errors()).contains("locked");
         assertThat(run("{id: fixed, upgradeStrategy: {minimumHealthCapacity: 0}}", "--force")
@@ -189,8 +191,8 @@ class RunEndToEndTest {
 
         up.await(
                 "the explanation",
-                () -> up.terminal().run("explain", id).output().contains("offers 0 fpga, but the task needs 2"));
-        assertThat(up.terminal().run("describe", id).output()).contains("1 gpus, 2 fpga");
+                () -> Terminal.at(up).run("explain", id).output().contains("offers 0 fpga, but the task needs 2"));
+        assertThat(Terminal.at(up).run("describe", id).output()).contains("1 gpus, 2 fpga");
     }
 
     @ParameterizedTest
@@ -238,12 +240,12 @@ class RunEndToEndTest {
     }
 
     private Answer get(String path) {
-        return up.terminal().master().get(path);
+        return Terminal.at(up).master().get(path);
     }
 
     private Terminal.Result run(String text, String... flags) throws IOException {
         var file = Files.writeString(up.home().resolve("run.yaml"), text, StandardCharsets.UTF_16);
-        return up.terminal()
+        return Terminal.at(up)
                 .run(Stream.concat(Stream.of("run", file.toString()), Stream.of(flags))
                         .toArray(String[]::new));
     }

@@ -23,6 +23,7 @@ import io.moorage.master.MasterConfig;
 import io.moorage.master.MountedRoutes;
 import io.moorage.master.http.HttpConfig;
 import io.moorage.server.agent.LeftTasks;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +34,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -41,6 +41,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -128,23 +129,29 @@ class SecretsEndToEndTest {
         run("""
 {"name":"nightly","schedule":"R1//P1D","executor":"%s","command":"true","retries":0,%s,
  "environmentVariables":[{"name":"PW","secret":"s"}]}""".formatted(PROVE, common));
-        await(() -> waiting() == 4);
+        await("four tasks wait for the secret", () -> waiting() == 4);
         for (var id : List.of("web", "once", "nightly", "red")) {
             assertThat(moor("explain", id)).contains("Waiting for secret 'db/pw' of role 'red'");
         }
         moor("rm", "cancelled");
-        await(() -> waiting() == 3);
+        await("three tasks wait for the secret", () -> waiting() == 3);
 
         // when
         set("red");
 
         // then
-        await(() -> proofs() == 3
-                && client.get("/v2/apps/web").json().at("/app/tasksHealthy").asInt() == 1);
+        await(
+                "three tasks have the secret",
+                () -> proofs() == 3
+                        && client.get("/v2/apps/web")
+                                        .json()
+                                        .at("/app/tasksHealthy")
+                                        .asInt()
+                                == 1);
         assertThat(moor("explain", "web")).doesNotContain("Waiting for secret");
         assertThat(moor("secret", "list")).containsPattern("db/pw +red");
         launchWithInlineSecrets();
-        await(() -> proofs() == 4);
+        await("all tasks have the secret", () -> proofs() == 4);
         assertThat(files().toString()).contains("a/keeper/");
         assertNoLeak();
 
@@ -152,10 +159,15 @@ class SecretsEndToEndTest {
         var links = files().stream().filter(path -> path.endsWith("in/pw")).toList();
         agent.destroyForcibly().waitFor();
         startAgent();
-        await(() -> terminal().run("exec", "web", "--", "cat", "in/pw").output().equals(VALUE));
+        await(
+                "a command reads the secret",
+                () -> terminal()
+                        .run("exec", "web", "--", "cat", "in/pw")
+                        .output()
+                        .equals(VALUE));
         moor("rm", "web");
         assertThat(links).hasSize(4);
-        await(() -> links.stream().noneMatch(Files::exists));
+        await("the secret files are deleted", () -> links.stream().noneMatch(Files::exists));
     }
 
     @Test
@@ -172,7 +184,7 @@ class SecretsEndToEndTest {
             run("""
 {"id":"web","cmd":"%s; sleep 600","user":"1234",%s,%s,
  "container":{"type":"DOCKER","docker":{"image":"%s"},%s}}""".formatted(PROVE, SHARED, ENV, image, VOLUMES.replace("in/", "/in/")));
-            await(() -> proofs() == 1);
+            await("the task has the secret", () -> proofs() == 1);
             assertNoLeak();
             moor("rm", "web");
         } finally {
@@ -221,7 +233,9 @@ class SecretsEndToEndTest {
     private void assertNoLeak() throws Exception {
         var needles = List.of(VALUE, Base64.getEncoder().encodeToString(VALUE.getBytes(ISO_8859_1)));
         assertThat(moor("backup", home.resolve("backup").toString())).contains("omits the key");
-        await(() -> grid().contains("TASK_RUNNING") && seen.indexOf("SecretSet") >= 0);
+        await(
+                "the grid and the event stream are current",
+                () -> grid().contains("TASK_RUNNING") && seen.indexOf("SecretSet") >= 0);
         assertThat(grid()).contains("db/pw").doesNotContain(needles);
         assertThat(backup())
                 .contains("db/pw")
@@ -320,14 +334,16 @@ class SecretsEndToEndTest {
                 .sum();
     }
 
-    private void await(RealUp.Condition condition) throws Exception {
-        var deadline = Instant.now().plusSeconds(60);
-        while (!condition.holds()) {
-            assertThat(Instant.now())
-                    .as(() -> moor("explain", "web") + moor("ps"))
-                    .isBefore(deadline);
-            events.next(Duration.ofMillis(500)).ifPresent(seen::append);
-        }
+    private void await(String what, Callable<Boolean> condition) {
+        Await.atMost(Await.TIMEOUT)
+                .reporting(() -> moor("explain", "web") + moor("ps"))
+                .until(what, () -> {
+                    if (condition.call()) {
+                        return true;
+                    }
+                    events.next(Duration.ofMillis(500)).ifPresent(seen::append);
+                    return false;
+                });
     }
 
     private void set(String role) throws Exception {

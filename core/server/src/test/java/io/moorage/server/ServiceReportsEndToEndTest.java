@@ -3,6 +3,7 @@ package io.moorage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.AfterAll;
@@ -19,19 +20,19 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServiceReportsEndToEndTest {
-    private final RealUp up;
+    private final LocalCluster up;
 
     ServiceReportsEndToEndTest() throws IOException {
-        up = new RealUp("marathon-like");
+        up = new LocalCluster("marathon-like");
     }
 
     @BeforeAll
-    void start() {
+    void start() throws IOException {
         up.start("--domain", "eu/eu-a");
     }
 
     @AfterAll
-    void stop() {
+    void stop() throws IOException {
         up.close();
     }
 
@@ -63,24 +64,24 @@ class ServiceReportsEndToEndTest {
         assertThat(result.errors())
                 .contains("not passing the health check (COMMAND test -e absent)")
                 .doesNotContain("test -d");
-        assertThat(up.terminal().run("rm", "sick").errors()).isEmpty();
+        assertThat(Terminal.at(up).run("rm", "sick").errors()).isEmpty();
     }
 
     @Test
     void shouldTreatTheRegionOfTheMasterAsLocal() throws IOException {
         assertThat(run("id: near").errors()).isEmpty();
 
-        var task = up.terminal().master().get("/v2/apps/near/tasks").json().at("/tasks/0");
+        var task = Terminal.at(up).master().get("/v2/apps/near/tasks").json().at("/tasks/0");
         assertThat(task.path("zone").asText()).isEqualTo("eu-a");
     }
 
     private String describe(String id) {
-        return up.terminal().run("describe", id).output();
+        return Terminal.at(up).run("describe", id).output();
     }
 
     private Terminal.Result run(String fields) throws IOException {
         var text = "{cmd: exec sleep 600, cpus: 0.05, mem: 16, %s}".formatted(fields);
-        return up.terminal()
+        return Terminal.at(up)
                 .run(
                         "run",
                         Files.writeString(up.home().resolve("app.yaml"), text).toString());

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,20 +37,20 @@ class SideBySideEndToEndTest {
     private static final Path EXAMPLE = Path.of("../../plugins/example-scheduler/target");
     private static final String JOB = "/v1/scheduler/job/tick";
 
-    private RealUp up;
+    private LocalCluster up;
     private Terminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        up = new RealUp("marathon-like", "chronos-like", "batch");
-        terminal = up.terminal();
+        up = new LocalCluster("marathon-like", "chronos-like", "batch");
+        terminal = Terminal.at(up);
         Files.createDirectories(ran("sweep"));
         Files.createDirectories(ran("web"));
         Files.createDirectories(ran("probe"));
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException {
         up.close();
     }
 

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.RoleUser;
+import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,7 +38,7 @@ class TenancyEndToEndTest {
     private static final String PINK_UID =
             "uid=" + RoleUser.id(RoleUser.of(new Role("pink"))).orElseThrow();
 
-    private static RealUp up;
+    private static LocalCluster up;
     private static TokenHolder operator;
     private static TokenHolder pink;
     private static TokenHolder blue;
@@ -43,7 +46,7 @@ class TenancyEndToEndTest {
     /** Stores two root workloads in role pink, and then restarts with a policy that they violate. */
     @BeforeAll
     static void start() throws Exception {
-        up = new RealUp("marathon-like", "chronos-like", "batch", "engines", "../plugins/example-scheduler");
+        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines", "../plugins/example-scheduler");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate");
         TokenHolder.create(up, "cleanup --save");
@@ -68,7 +71,7 @@ class TenancyEndToEndTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         up.close();
     }
 
@@ -119,11 +122,11 @@ class TenancyEndToEndTest {
 
     /** Returns the native path of a workload's task, once it has printed its first line. */
     private static String running(TokenHolder user, String name) throws Exception {
-        user.await(name + " runs", () -> task(user, name).isPresent());
+        up.await(name + " runs", () -> task(user, name).isPresent());
         var task = task(user, name).orElseThrow();
         var path = "/moorage/v1/tasks/%s/%s"
                 .formatted(task.path("framework_id").asText(), task.path("id").asText());
-        user.await(
+        up.await(
                 name + " prints",
                 () -> user.send("GET " + path + "/file?path=stdout").contains("uid="));
         return path;
@@ -407,7 +410,10 @@ class TenancyEndToEndTest {
         assertThat(pink.send(
                         "POST /v2/apps {'id':'pink-image','args':['sh','-c','%s'],'uris':['%s/health'],'taskKillGracePeriodSeconds':0,%s%s}"
                                 .formatted(
-                                        script, up.terminal().master().address().url(), SIZE, image)))
+                                        script,
+                                        Terminal.at(up).master().address().url(),
+                                        SIZE,
+                                        image)))
                 .startsWith("201");
         assertThat(output(pink, "pink-image"))
                 .isEqualTo(PINK_UID + " owner=" + RoleUser.of(new Role("pink")) + " NoNewPrivs: 1");
@@ -451,7 +457,7 @@ class TenancyEndToEndTest {
     void shouldRestartAStoredViolatorButAcceptNoNewCodeForIt() throws Exception {
         var old = task(pink, "pink-old").orElseThrow().path("id").asText();
         assertThat(pink.send("POST /v2/apps/pink-old/restart?force=true")).startsWith("200");
-        pink.await("the task is replaced", () -> task(pink, old).isEmpty());
+        up.await("the task is replaced", () -> task(pink, old).isEmpty());
         assertThat(output(pink, "pink-old")).startsWith("uid=0 ");
         assertThat(operator.moor("doctor").output())
                 .contains("'/pink-old': Launch policy", "'pink-oldjob'")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -18,12 +19,12 @@ import java.time.InstantSource;
 import java.util.Map;
 
 /** A user of a real cluster, over HTTP and the CLI. Request bodies use single quotes in place of double quotes. */
-record TokenHolder(RealUp up, String token) {
+record TokenHolder(LocalCluster up, String token) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    static TokenHolder create(RealUp up, String arguments) {
-        var created = up.terminal().run(InstantSource.system(), ("token create " + arguments).split(" ", -1));
+    static TokenHolder create(LocalCluster up, String arguments) {
+        var created = Terminal.at(up).run(InstantSource.system(), ("token create " + arguments).split(" ", -1));
         assertThat(created.errors()).isEmpty();
         return new TokenHolder(up, created.output().strip());
     }
@@ -55,7 +56,7 @@ record TokenHolder(RealUp up, String token) {
     HttpRequest.Builder request(String line) {
         var parts = line.split(" ", 3);
         return HttpRequest.newBuilder(
-                        URI.create(up.terminal().master().address().url() + parts[1]))
+                        URI.create(Terminal.at(up).master().address().url() + parts[1]))
                 .headers(
                         "authorization",
                         "Bearer " + token,
@@ -64,10 +65,6 @@ record TokenHolder(RealUp up, String token) {
                         "accept",
                         "application/json")
                 .method(parts[0], BodyPublishers.ofString(parts.length == 3 ? parts[2].replace('\'', '"') : ""));
-    }
-
-    void await(String what, RealUp.Condition condition) throws Exception {
-        up.await(up.terminal().master().bearing(token), what, condition);
     }
 
     /** Reads a stream up to the end of the first match. */

@@ -7,6 +7,7 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.workload.service.App;
 import io.moorage.cli.workload.service.AppFollower;
 import io.moorage.cli.workload.service.Services;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -207,12 +208,7 @@ class UpEndToEndTest {
 
     private App awaitReplacement(String before) throws Exception {
         var master = terminal.master();
-        try (var events = master.events("/moorage/v1/events")) {
-            long until = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (tasks().contains(before) && System.nanoTime() < until) {
-                events.next(Duration.ofSeconds(1));
-            }
-        }
+        Await.until("the task is replaced", this::tasks, ids -> !ids.contains(before));
         try (var follower = new AppFollower(new Services(master), "/sleeper", Duration.ofSeconds(60), line -> {})) {
             return follower.await();
         }

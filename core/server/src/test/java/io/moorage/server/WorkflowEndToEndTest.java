@@ -8,12 +8,12 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("scenarios")
 @Timeout(120)
 class WorkflowEndToEndTest {
-    private static RealUp up;
+    private static LocalCluster up;
     private static TokenHolder operator;
     private static TokenHolder tenant;
 
     @BeforeAll
     static void start() throws IOException {
-        up = new RealUp("batch");
+        up = new LocalCluster("batch");
         Files.setPosixFilePermissions(up.home(), PosixFilePermissions.fromString("rwxr-xr-x"));
         up.start("--authenticate", "--masters", "3", "--agents", "2");
         TokenHolder.create(up, "cleanup --save");
@@ -43,7 +43,7 @@ class WorkflowEndToEndTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         up.close();
     }
 
@@ -57,8 +57,10 @@ class WorkflowEndToEndTest {
             throws Exception {
         var leader = leader();
         var run = inBackground("run", "../../examples/%s.yaml".formatted(example));
-        await(() ->
-                run.isDone() || tenant.moor("batch", "results", middle).output().contains(" live "));
+        up.await(
+                "the middle step runs",
+                () -> run.isDone()
+                        || tenant.moor("batch", "results", middle).output().contains(" live "));
         assertThat(run.getNow(null)).isNull();
 
         leader.destroyForcibly();
@@ -84,7 +86,8 @@ class WorkflowEndToEndTest {
                 "-c",
                 "echo \"$A $0\"; sleep 3; printf end; echo oops >&2; exit 42",
                 "it's $HOME");
-        await(() -> run.isDone() || moor("batch", "list").matches("(?s).*run-\\w+ +running.*"));
+        up.await(
+                "the workflow runs", () -> run.isDone() || moor("batch", "list").matches("(?s).*run-\\w+ +running.*"));
 
         leader.destroyForcibly();
 
@@ -171,14 +174,18 @@ class WorkflowEndToEndTest {
         var producer = result(id + "--make").path("agentId").asText();
         assertThat(operator.moor("deactivate", producer).exitCode()).isZero();
         moor("batch", "retry", id, "--from", "check");
-        await(() -> Json.read(moor("batch", "status", id, "-o", "json")).has("endedAt"));
+        up.await(
+                "the workflow has ended",
+                () -> Json.read(moor("batch", "status", id, "-o", "json")).has("endedAt"));
         operator.moor("reactivate", producer);
         assertThat(moor("batch", "status", id)).startsWith(id + ": succeeded");
     }
 
     /** Waits until a master that an earlier test killed is back. */
     private static ProcessHandle leader() throws Exception {
-        await(() -> operator.moor("masters", "-o", "json").output().split("STANDS_BY", -1).length == 3);
+        up.await(
+                "two masters are on standby",
+                () -> operator.moor("masters", "-o", "json").output().split("STANDS_BY", -1).length == 3);
         var address = operator.json("/moorage/v1/masters")
                 .path("masters")
                 .valueStream()
@@ -193,13 +200,6 @@ class WorkflowEndToEndTest {
                         Long.parseLong(Files.readString(local.directory(index).resolve("master.pid"))
                                 .strip()))
                 .orElseThrow();
-    }
-
-    /** Polls, because an event stream ends with its master. */
-    private static void await(RealUp.Condition condition) throws Exception {
-        while (!condition.holds()) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
     }
 
     private static CompletableFuture<Terminal.Result> inBackground(String... arguments) {

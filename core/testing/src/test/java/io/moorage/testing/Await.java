@@ -29,7 +29,11 @@ public final class Await {
 
     /** Waits until the condition holds, also through exceptions and failed assertions, as of a server that is starting. */
     public static void eventually(String what, Callable<Boolean> condition) {
-        retryingOn(Exception.class, AssertionError.class).until(what, condition);
+        eventually(what, TIMEOUT, condition);
+    }
+
+    public static void eventually(String what, Duration timeout, Callable<Boolean> condition) {
+        retryingOn(Exception.class, AssertionError.class).atMost(timeout).until(what, condition);
     }
 
     public static Poller atMost(Duration timeout) {

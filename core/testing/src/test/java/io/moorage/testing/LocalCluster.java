@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
@@ -154,6 +155,11 @@ public final class LocalCluster implements AutoCloseable {
 
     public Path home() {
         return home;
+    }
+
+    /** Returns the variables that a command needs to see the same bundled plugins. */
+    public Map<String, String> environment() {
+        return Map.of("MOOR_PLUGINS", pluginPath);
     }
 
     public Path data() {

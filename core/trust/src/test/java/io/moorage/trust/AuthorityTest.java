@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXCertPathValidatorResult;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.time.Duration;
@@ -47,10 +48,11 @@ class AuthorityTest {
 
         // when
         var path = CertificateFactory.getInstance("X.509").generateCertPath(List.of(master));
-        var result = CertPathValidator.getInstance("PKIX").validate(path, parameters);
+        var result = (PKIXCertPathValidatorResult)
+                CertPathValidator.getInstance("PKIX").validate(path, parameters);
 
         // then
-        assertThat(result).isNotNull();
+        assertThat(result.getPublicKey()).isEqualTo(master.getPublicKey());
         assertThat(master.getSubjectAlternativeNames())
                 .contains(List.of(2, "localhost"), List.of(7, "127.0.0.1"), List.of(6, "moorage:master:m1"));
     }

@@ -12,10 +12,10 @@ import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.EngineConfig;
-import io.moorage.master.Eventually;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
+import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import io.vertx.core.json.JsonObject;
@@ -89,7 +89,7 @@ class PreemptionTest {
             master.send(HttpRequest.newBuilder(master.uri("/moorage/v1/frameworks/" + id))
                     .DELETE());
         }
-        Eventually.so("nothing runs", () -> shown().getJsonArray("tasks").isEmpty());
+        Await.eventually("nothing runs", () -> shown().getJsonArray("tasks").isEmpty());
         agent.stop();
         Keepers.endBelow(home);
         master.close();

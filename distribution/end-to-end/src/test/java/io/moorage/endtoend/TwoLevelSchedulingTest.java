@@ -11,7 +11,6 @@ import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.EngineConfig;
-import io.moorage.master.Eventually;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
@@ -132,7 +131,7 @@ class TwoLevelSchedulingTest {
 
     /** To the one framework that wants any. */
     private JsonObject anOfferIsMade() {
-        Eventually.so(
+        Await.eventually(
                 "an offer is outstanding",
                 () -> master.state().getJsonArray("offers").size() == 1);
         var offer = master.state().getJsonArray("offers").getJsonObject(0);
@@ -168,7 +167,7 @@ class TwoLevelSchedulingTest {
     private void theTaskIsLaunched(String taskId) {
         var update = eager.scheduler.awaitUpdate(taskId, TaskState.TASK_RUNNING);
         assertThat(update.status().uuid()).isPresent();
-        Eventually.so(
+        Await.eventually(
                 "the keeper is its parent",
                 () -> process(taskId)
                         .flatMap(ProcessHandle::parent)
@@ -177,7 +176,7 @@ class TwoLevelSchedulingTest {
     }
 
     private void theTaskIsMonitored(String taskId) {
-        Eventually.so("its state and what it uses are shown", () -> {
+        Await.eventually("its state and what it uses are shown", () -> {
             var tasks = shown().getJsonArray("tasks");
             return tasks.size() == 1
                     && tasks.getJsonObject(0).getString("id").equals(taskId)
@@ -190,7 +189,7 @@ class TwoLevelSchedulingTest {
 
     private void itsResourcesAreReclaimedAndOfferedAgain(String taskId, JsonObject earlier) throws IOException {
         picky.does(master, new SchedulerCall.Revive(Set.of()));
-        Eventually.so(
+        Await.eventually(
                 "all of it is offered again",
                 () -> shown().getJsonObject("offered").equals(shown().getJsonObject("resources")));
         assertThat(shown().getJsonObject("used")).isEmpty();
@@ -229,7 +228,7 @@ class TwoLevelSchedulingTest {
     }
 
     private void awaitAgent() {
-        Eventually.so("the agent is registered", Await.TIMEOUT, () -> shown().getBoolean("connected"));
+        Await.eventually("the agent is registered", () -> shown().getBoolean("connected"));
     }
 
     private static void end(Optional<ProcessHandle> process) {

@@ -24,10 +24,10 @@ import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerEvent.UpdateOperationStatus;
-import io.moorage.master.Eventually;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
 import io.moorage.master.http.HttpConfig;
+import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import io.moorage.testing.Ports;
@@ -150,7 +150,7 @@ class VolumesTest {
         finished("destroy");
         finished("unreserve");
         assertThat(web.offer(any -> true).resources().converted()).isEqualTo(Resources.NONE);
-        Eventually.so("the volume is wiped", () -> !Files.exists(volume()));
+        Await.eventually("the volume is wiped", () -> !Files.exists(volume()));
     }
 
     private void finished(String operation) {

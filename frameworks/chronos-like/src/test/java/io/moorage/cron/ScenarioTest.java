@@ -336,7 +336,7 @@ class ScenarioTest extends CronScenario {
     @Test
     void shouldWaitTenMinutesForAnAgentAndThenCallTheRunLost() {
         // given
-        var other = host.addAgent("a2", 10);
+        host.addAgent("a2", 10);
         create("a", EVERY_MINUTE);
         host.advance(MINUTE);
         var first = onlyTask("a");
@@ -351,7 +351,6 @@ class ScenarioTest extends CronScenario {
         // then the next slots run elsewhere
         assertThat(history("a", "outcome")).containsExactly("LOST");
         assertThat(host.live("a")).hasSize(2).anyMatch(t -> !t.info().agentId().equals(away));
-        assertThat(other).isNotNull();
 
         // and what comes back is ended
         host.agentUp(away);

@@ -45,9 +45,7 @@ class DataLockTest {
         }
 
         // then
-        try (var lock = DataLock.take(directory)) {
-            assertThat(lock).isNotNull();
-        }
+        DataLock.take(directory).close();
         assertThat(directory.resolve("agent.pid")).doesNotExist();
     }
 

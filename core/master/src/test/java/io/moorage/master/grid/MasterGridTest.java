@@ -10,8 +10,8 @@ import io.moorage.grid.GridMember;
 import io.moorage.grid.GridPort.Appended;
 import io.moorage.grid.RingBounds;
 import io.moorage.grid.RingEntry;
-import io.moorage.master.Eventually;
 import io.moorage.master.grid.GridStatus.Phase;
+import io.moorage.testing.Await;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ class MasterGridTest {
             grid.start();
             grid.released(1, 0, turn(1));
             grid.released(1, 0, turn(2));
-            Eventually.so(
+            Await.eventually(
                     "both are in the ring",
                     () -> grid.status().join().writer().isPresent()
                             && grid.status().join().lagTurns() == 0);
@@ -60,7 +60,7 @@ class MasterGridTest {
             grid.start();
 
             // then
-            Eventually.so("it failed", () -> grid.status().join().phase() == Phase.FAILED);
+            Await.eventually("it failed", () -> grid.status().join().phase() == Phase.FAILED);
             assertThat(grid.status().join().reason()).contains("Hazelcast failed to start", "com/example/Missing");
         }
     }

@@ -12,9 +12,9 @@ import io.moorage.grid.Copy;
 import io.moorage.grid.RingBounds;
 import io.moorage.grid.hazelcast.GridConfig;
 import io.moorage.grid.hazelcast.HazelcastGrid;
-import io.moorage.master.Eventually;
 import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.loop.Published;
+import io.moorage.testing.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -91,7 +91,7 @@ class FollowerProcessTest {
                 bounds,
                 Attachment.Source.NONE);
         grid.start();
-        Eventually.so("the leader's member runs", () -> members() == 1);
+        Await.eventually("the leader's member runs", () -> members() == 1);
         scene.observe(this::released);
         play = new RandomPlay(scene, 1);
         var router = Router.router(vertx);
@@ -155,7 +155,7 @@ class FollowerProcessTest {
         // when
         int follower = follower();
         var seen = new ArrayList<Sequence>();
-        Eventually.so("the follower was seen at twenty places while turns came", PATIENCE, () -> {
+        Await.eventually("the follower was seen at twenty places while turns came", PATIENCE, () -> {
             var answer = get(follower, "/moorage/v1/state", "");
             if (answer.statusCode() == 200) {
                 var at = Sequence.parse(
@@ -188,7 +188,7 @@ class FollowerProcessTest {
 
         // when
         playUntil(changes + CHANGES);
-        Eventually.so("a whole ring has passed", PATIENCE, () -> {
+        Await.eventually("a whole ring has passed", PATIENCE, () -> {
             play.step();
             return grid.status().join().writer().orElseThrow().appended() > 2L * bounds.entriesMax();
         });
@@ -213,7 +213,7 @@ class FollowerProcessTest {
         // when
         processes.get(0).destroyForcibly();
         playUntil(changes + CHANGES / 2);
-        Eventually.so("the leader is alone again", () -> members() == 1);
+        Await.eventually("the leader is alone again", () -> members() == 1);
         int follower = follower();
         playUntil(changes + CHANGES / 2);
 
@@ -225,7 +225,7 @@ class FollowerProcessTest {
     private void assertSame(int follower) {
         play.step();
         var at = Sequence.of(newest);
-        Eventually.so(
+        Await.eventually(
                 "the follower is at " + at,
                 Duration.ofSeconds(60),
                 () -> get(follower, "/moorage/v1/state", at.toString())
