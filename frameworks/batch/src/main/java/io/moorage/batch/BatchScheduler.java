@@ -7,20 +7,15 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
-import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.StateLoader;
 import io.moorage.batch.http.Api;
 import io.moorage.batch.http.BatchKind;
+import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
-import io.moorage.workload.TurnScheduler;
-import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.offer.WaitingWork;
-import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -28,24 +23,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class BatchScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
-    private static final Logger LOG = System.getLogger(BatchScheduler.class.getName());
+final class BatchScheduler extends BundledScheduler {
 
     private final BatchEngine engine;
     private final BatchKind api;
 
     BatchScheduler(Start start, FrameworkInfo framework) {
+        super("batch");
         engine = new BatchEngine(StateLoader.load(correctedState(start, StateLoader.TIMES)), framework);
         api = new BatchKind(engine, new Api(engine));
         engine.state().runIn(start.incarnation().epoch().clusterId());
-        engine.state()
-                .quarantine()
-                .errors()
-                .forEach((key, why) -> LOG.log(
-                        Level.WARNING,
-                        "Skipping stored record ''{0}'': {1}. Repair the record or remove its job.",
-                        key,
-                        why));
+        logUnreadable(
+                engine.state().quarantine(),
+                "Skipping stored record ''{0}'': {1}. Repair the record or remove its job.");
     }
 
     @Override
@@ -83,11 +73,6 @@ final class BatchScheduler extends TurnScheduler implements StoredSpecs, StateLi
     @Override
     public boolean acceptsWhenFull(Request request, Instant now) {
         return KindRoutes.addsNothing(api, new Turn(now, 0), request);
-    }
-
-    @Override
-    protected Response failure() {
-        return Answer.message(500, "Internal error in the batch framework. See the log for details.");
     }
 
     @Override

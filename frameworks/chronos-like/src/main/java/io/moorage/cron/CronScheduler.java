@@ -9,20 +9,16 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
-import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.EarlySlots;
 import io.moorage.cron.engine.StateLoader;
 import io.moorage.cron.http.Api;
 import io.moorage.cron.http.CronKind;
 import io.moorage.cron.model.JobName;
+import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
-import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
-    private static final Logger LOG = System.getLogger(CronScheduler.class.getName());
+final class CronScheduler extends BundledScheduler {
 
     private static final int WARNINGS_MAX = 10;
 
@@ -42,6 +37,7 @@ final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLim
     private final CronKind api;
 
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter) {
+        super("cron");
         engine = new CronEngine(
                 StateLoader.load(correctedState(start, StateLoader.times(retryAfter)), start.now()),
                 retryAfter,
@@ -50,14 +46,9 @@ final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLim
         api = new CronKind(engine, routes);
         ClusterLineage.restoredAt(start.incarnation().epoch().clusterId())
                 .ifPresent(engine.state()::restoredFromBackup);
-        engine.state()
-                .quarantine()
-                .errors()
-                .forEach((key, why) -> LOG.log(
-                        Level.WARNING,
-                        "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its job.",
-                        key,
-                        why));
+        logUnreadable(
+                engine.state().quarantine(),
+                "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its job.");
     }
 
     @Override
@@ -125,7 +116,7 @@ final class CronScheduler extends TurnScheduler implements StoredSpecs, StateLim
 
     @Override
     protected Response failure() {
-        return Api.failure();
+        return Api.failure(failureMessage());
     }
 
     @Override

@@ -6,15 +6,13 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
-import io.moorage.api.scheduler.StateLimitListener;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.template.Templates;
+import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
-import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeRoutes;
 import java.time.Instant;
@@ -22,13 +20,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Connects the master's events and requests to the clusters. */
-final class EnginesScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
+final class EnginesScheduler extends BundledScheduler {
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
 
     private final Clusters clusters;
     private final Controller controller;
 
     EnginesScheduler(Start start, FrameworkInfo framework) {
+        super("engines");
         clusters = new Clusters(start.state());
         controller = new Controller(clusters, framework);
     }
@@ -69,11 +68,6 @@ final class EnginesScheduler extends TurnScheduler implements StoredSpecs, State
     @Override
     public boolean acceptsWhenFull(Request request, Instant now) {
         return KindRoutes.addsNothing(new EngineKind(clusters, controller), new Turn(now, 0), request);
-    }
-
-    @Override
-    protected Response failure() {
-        return Answer.message(500, "Internal error in the engines framework. See the log for details.");
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
-import io.moorage.api.scheduler.StateLimitListener;
+import io.moorage.framework.BundledScheduler;
 import io.moorage.service.autoscale.Autoscaler;
 import io.moorage.service.discovery.Discovery;
 import io.moorage.service.engine.AddressPolicy;
@@ -24,14 +24,9 @@ import io.moorage.service.http.ReducingRequests;
 import io.moorage.service.http.ServiceKind;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
-import io.moorage.workload.TurnScheduler;
-import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.spec.StoredSpecs;
 import io.moorage.workload.spec.TaskSpec;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -43,8 +38,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
-final class ServiceScheduler extends TurnScheduler implements StoredSpecs, StateLimitListener {
-    private static final Logger LOG = System.getLogger(ServiceScheduler.class.getName());
+final class ServiceScheduler extends BundledScheduler {
 
     private final ServiceEngine engine;
     private final ServiceKind api;
@@ -57,6 +51,7 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs, State
 
     ServiceScheduler(
             Start start, FrameworkInfo framework, Optional<DefaultNetwork> defaultNetwork, Duration volumeRetention) {
+        super("service");
         this.defaultNetwork = defaultNetwork;
         var stored = new TreeMap<>(correctedState(start, StateLoader.TIMES));
         stored.remove(EventBus.STATE_KEY);
@@ -75,14 +70,9 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs, State
         api = new ServiceKind(engine, routes);
         pods = new PodKind(engine, routes);
         events = new EventBus(engine, start);
-        engine.state()
-                .quarantine()
-                .errors()
-                .forEach((key, why) -> LOG.log(
-                        Level.WARNING,
-                        "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.",
-                        key,
-                        why));
+        logUnreadable(
+                engine.state().quarantine(),
+                "Skipping stored record ''{0}'', which cannot be read: {1}. Repair the record or delete its app.");
     }
 
     @Override
@@ -191,11 +181,6 @@ final class ServiceScheduler extends TurnScheduler implements StoredSpecs, State
         return KindRoutes.kindOf(request).isPresent()
                 ? KindRoutes.addsNothing(kind(request), turn, request)
                 : new ReducingRequests(engine, turn).includes(request);
-    }
-
-    @Override
-    protected Response failure() {
-        return Answer.message(500, "Internal error in the service framework. See the log for details.");
     }
 
     @Override

@@ -43,10 +43,9 @@ public final class Api extends HttpApi {
         graph = new GraphRoutes(engine.state());
     }
 
-    /** What is answered where a request fell over a bug. */
-    public static Response failure() {
-        return ChronosAnswer.error(
-                500, "Internal Server Error", "Internal error in the cron framework. See the log for details.");
+    /** Returns the response to a request that failed unexpectedly. */
+    public static Response failure(String message) {
+        return ChronosAnswer.error(500, "Internal Server Error", message);
     }
 
     @Override
