@@ -15,7 +15,7 @@ import io.moorage.master.history.HistoryPage;
 import io.moorage.master.http.EventFormat;
 import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.usage.history.BlockSection;
-import io.moorage.service.engine.ServiceFormats;
+import io.moorage.service.engine.stored.ServiceFormats;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.ProxyLabels;
 import io.moorage.workload.json.JsonText;
 import java.util.List;

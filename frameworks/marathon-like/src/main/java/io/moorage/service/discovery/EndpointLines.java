@@ -1,8 +1,8 @@
 package io.moorage.service.discovery;
 
 import io.moorage.api.NamedNetwork;
-import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.Networking;
 import java.util.Collection;
 import java.util.List;

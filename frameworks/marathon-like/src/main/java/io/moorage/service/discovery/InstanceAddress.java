@@ -1,8 +1,8 @@
 package io.moorage.service.discovery;
 
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
 import io.moorage.workload.spec.NetworkSpec;

@@ -2,9 +2,9 @@ package io.moorage.service.discovery;
 
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
-import io.moorage.service.engine.App;
 import io.moorage.service.engine.EngineListener;
-import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import java.util.Collection;
 import java.util.HashMap;

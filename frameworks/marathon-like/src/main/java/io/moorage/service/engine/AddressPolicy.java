@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.ProxyLabels;
 import java.util.List;

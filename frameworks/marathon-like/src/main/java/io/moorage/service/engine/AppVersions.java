@@ -2,6 +2,10 @@ package io.moorage.service.engine;
 
 import io.moorage.api.Blob;
 import io.moorage.framework.state.Quarantine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.StateCodec;
+import io.moorage.service.engine.stored.StateKey;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.state.StateWriter;
 import java.time.Instant;
@@ -42,7 +46,7 @@ final class AppVersions {
         restore(id, version, stored);
         writer.put(StateKey.version(id, version), stored);
         var known = of(id);
-        while (known.size() > ServiceState.VERSIONS_MAX) {
+        while (known.size() > AppHistory.VERSIONS_MAX) {
             var oldest = pinned.filter(known.firstKey()::equals)
                     .map(known::higherKey)
                     .orElseGet(known::firstKey);

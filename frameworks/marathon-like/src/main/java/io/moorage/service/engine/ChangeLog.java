@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.framework.state.Quarantine;
+import io.moorage.service.engine.stored.StateCodec;
+import io.moorage.service.engine.stored.StateKey;
 import io.moorage.service.model.GroupPath;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.state.StateWriter;

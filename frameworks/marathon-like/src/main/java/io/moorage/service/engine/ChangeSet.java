@@ -1,7 +1,11 @@
 package io.moorage.service.engine;
 
-import io.moorage.service.engine.Deployment.Action;
-import io.moorage.service.engine.Deployment.Step;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Deployment.Action;
+import io.moorage.service.engine.stored.Deployment.Step;
+import io.moorage.service.engine.stored.Group;
+import io.moorage.service.engine.stored.StateCodec;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;

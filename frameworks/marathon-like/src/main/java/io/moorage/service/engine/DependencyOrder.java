@@ -1,5 +1,7 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Group;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;

@@ -2,8 +2,12 @@ package io.moorage.service.engine;
 
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
-import io.moorage.service.engine.Deployment.Action;
-import io.moorage.service.engine.Deployment.Step;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Deployment.Action;
+import io.moorage.service.engine.stored.Deployment.Step;
+import io.moorage.service.engine.stored.StateCodec;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;

@@ -1,6 +1,10 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.HealthResult;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Exit;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.HealthCheckDefinition;
 import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.Verdict.Reason;

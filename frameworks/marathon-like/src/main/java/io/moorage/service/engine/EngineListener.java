@@ -1,6 +1,9 @@
 package io.moorage.service.engine;
 
 import io.moorage.framework.model.Refusal;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import io.moorage.api.Filters;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.LeavingAgents;
 import java.time.Duration;

@@ -1,5 +1,10 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Exit;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.engine.stored.LaunchDelay;
 import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.offer.OfferLedger;
 import java.time.Instant;

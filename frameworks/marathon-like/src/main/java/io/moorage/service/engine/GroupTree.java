@@ -1,5 +1,8 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Group;
+import io.moorage.service.engine.stored.StateCodec;
 import io.moorage.service.model.GroupPath;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Deployment;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;

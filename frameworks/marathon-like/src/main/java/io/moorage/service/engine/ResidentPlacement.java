@@ -2,6 +2,8 @@ package io.moorage.service.engine;
 
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.service.engine.launch.Candidate;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;

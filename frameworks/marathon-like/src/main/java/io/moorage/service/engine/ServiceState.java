@@ -5,6 +5,13 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.framework.state.Quarantine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Group;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.engine.stored.StateCodec;
+import io.moorage.service.engine.stored.StateKey;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
 import io.moorage.workload.Turn;
@@ -33,8 +40,6 @@ import java.util.TreeSet;
  * wait here until they are flushed into a batch, so that a turn that failed half way loses nothing: the next one carries them.
  */
 public final class ServiceState {
-    public static final int VERSIONS_MAX = 50;
-
     private final SortedMap<String, App> apps = new TreeMap<>();
     /** By {@link GroupPath#prefix}. */
     private final SortedMap<String, Group> groups = new TreeMap<>();

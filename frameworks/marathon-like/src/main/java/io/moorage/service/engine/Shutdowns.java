@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.workload.Turn;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Duration;

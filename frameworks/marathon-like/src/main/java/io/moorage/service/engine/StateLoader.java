@@ -2,6 +2,8 @@ package io.moorage.service.engine;
 
 import io.moorage.api.Blob;
 import io.moorage.framework.state.RecordLoader;
+import io.moorage.service.engine.stored.StateCodec;
+import io.moorage.service.engine.stored.StateKey;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.state.StateStore;

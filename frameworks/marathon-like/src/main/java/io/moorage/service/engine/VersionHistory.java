@@ -1,5 +1,9 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.spec.Constraint;

@@ -6,7 +6,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.framework.model.Timestamps;
-import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.http.TaskJson;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.HealthCheckDefinition;

@@ -1,8 +1,8 @@
 package io.moorage.service.events;
 
 import io.moorage.api.scheduler.Metric;
-import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,10 +2,10 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Timestamps;
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.Exit;
-import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Exit;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;

@@ -1,12 +1,12 @@
 package io.moorage.service.http;
 
 import io.moorage.api.TaskState;
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.Deployment;
-import io.moorage.service.engine.Exit;
-import io.moorage.service.engine.Instance;
-import io.moorage.service.engine.LaunchDelay;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Deployment;
+import io.moorage.service.engine.stored.Exit;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.engine.stored.LaunchDelay;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.ListEntry.Status;
 import java.time.Duration;

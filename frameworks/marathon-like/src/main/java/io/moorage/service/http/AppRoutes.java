@@ -10,8 +10,8 @@ import static io.moorage.service.http.MarathonCall.body;
 import static io.moorage.service.http.MarathonCall.force;
 
 import io.moorage.api.scheduler.Response;
-import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;

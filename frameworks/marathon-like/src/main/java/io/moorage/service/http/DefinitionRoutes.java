@@ -9,8 +9,8 @@ import static io.moorage.service.http.MarathonCall.force;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
-import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;

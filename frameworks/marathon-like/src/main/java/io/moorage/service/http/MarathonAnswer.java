@@ -8,7 +8,7 @@ import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Result;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.Commands.Change;
-import io.moorage.service.engine.Deployment;
+import io.moorage.service.engine.stored.Deployment;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;

@@ -4,8 +4,8 @@ import static io.moorage.framework.http.Routes.reject;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.framework.model.Refusal.Kind;
-import io.moorage.service.engine.App;
 import io.moorage.service.engine.TenantView;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.http.Call;

@@ -1,8 +1,8 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.service.engine.App;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.PodReader;
 import io.moorage.workload.json.Cursor;

@@ -2,9 +2,9 @@ package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Timestamps;
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.Deployment;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Deployment;
 import io.moorage.workload.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.moorage.service.http;
 
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.AppHistory;
-import io.moorage.service.engine.Instance;
 import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.AppHistory;
+import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.Turn;

@@ -1,8 +1,8 @@
 package io.moorage.service.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.service.engine.App;
-import io.moorage.service.engine.Instance;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -1,0 +1,52 @@
+package io.moorage.service.engine.launch;
+
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.PodDefinition;
+import io.moorage.workload.spec.TaskBuilder;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The builder of the task group of one pod instance. */
+public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
+    public SchedulerCall.LaunchGroup build() {
+        var pod = app.definition().pod().orElseThrow();
+        var definitions = app.definition().tasks();
+        // The executor holds the ports, because they stay published until the last container terminates.
+        var resources = pod.executor()
+                .toResources()
+                .with(Resources.PORTS, PortAssignment.ranges(instance.place().ports()));
+        return new SchedulerCall.LaunchGroup(
+                ExecutorInfo.builtIn(new ExecutorId(instance.id()), resources),
+                IntStream.range(0, definitions.size())
+                        .mapToObj(i -> task(
+                                pod.containers().get(i),
+                                definitions.get(i),
+                                instance.taskIds().get(i)))
+                        .toList());
+    }
+
+    private TaskInfo task(PodDefinition.Container container, AppDefinition definition, TaskId taskId) {
+        var networking = definition.networking();
+        var env = TaskEnvironment.common(
+                app, definition, taskId.value(), instance.place().host());
+        env.put("MARATHON_CONTAINER_ID", container.name());
+        TaskEnvironment.putEndpoints(env, networking, hostPorts);
+        var task = new TaskBuilder(definition.launchSpec(), env)
+                .ports(
+                        PortAssignment.ranges(List.of()),
+                        InstanceTask.mappings(networking, hostPorts, container.ports()::contains));
+        var ports = networking.reachable(hostPorts);
+        return InstanceTask.configure(task.build(taskId, container.name(), instance.agentId()), definition, ports, task)
+                .discovery(InstanceTask.discovery(app, ports, container.ports()::contains))
+                .sharedDirectories(container.directories())
+                .build();
+    }
+}

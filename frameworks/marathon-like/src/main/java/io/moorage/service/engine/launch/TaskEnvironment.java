@@ -1,0 +1,102 @@
+package io.moorage.service.engine.launch;
+
+import io.moorage.framework.model.Timestamps;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.Networking;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The variables that Marathon gave each task. */
+final class TaskEnvironment {
+    /** Longer keys and values of labels are left out, as Marathon did. */
+    private static final int LABEL_LENGTH_MAX = 512;
+
+    private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Z0-9_]");
+
+    private TaskEnvironment() {}
+
+    static SortedMap<String, String> of(App app, String taskId, String host, List<Integer> hostPorts) {
+        var definition = app.definition();
+        var env = common(app, definition, taskId, host);
+        definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
+        putPorts(env, definition, hostPorts);
+        return env;
+    }
+
+    /** Returns the variables that both an app's task and a pod's container get. */
+    static SortedMap<String, String> common(App app, AppDefinition task, String taskId, String host) {
+        var env = new TreeMap<String, String>();
+        env.put("HOST", host);
+        env.put("MESOS_TASK_ID", taskId);
+        env.put("MARATHON_APP_ID", app.id().value());
+        putShared(env, "MARATHON_APP_VERSION", Timestamps.print(app.version()));
+        var prefix = app.definition().isPod() ? "MARATHON_CONTAINER_RESOURCE_" : "MARATHON_APP_RESOURCE_";
+        var sizes = task.spec().sizes();
+        putShared(env, prefix + "CPUS", Double.toString(sizes.cpus()));
+        putShared(env, prefix + "MEM", Double.toString(sizes.mem()));
+        putShared(env, prefix + "DISK", Double.toString(sizes.disk()));
+        putShared(env, prefix + "GPUS", Integer.toString(sizes.gpus()));
+        putLabels(env, task);
+        return env;
+    }
+
+    static void putEndpoints(SortedMap<String, String> env, Networking networking, List<Integer> hostPorts) {
+        for (int i = 0; i < hostPorts.size(); i++) {
+            var port = networking.ports().get(i);
+            var name = variable(port.name().orElseThrow());
+            int hostPort = hostPorts.get(i);
+            putShared(env, "ENDPOINT_" + name, String.valueOf(port.inside(hostPort)));
+            if (hostPort != Networking.UNPUBLISHED) {
+                putShared(env, "EP_HOST_" + name, String.valueOf(hostPort));
+            }
+            if (port.containerPort() != 0) {
+                putShared(env, "EP_CONTAINER_" + name, String.valueOf(port.containerPort()));
+            }
+        }
+    }
+
+    private static void putLabels(SortedMap<String, String> env, AppDefinition definition) {
+        var names = new StringBuilder();
+        definition.labels().forEach((key, value) -> {
+            var name = variable(key);
+            if (key.length() <= LABEL_LENGTH_MAX && value.length() <= LABEL_LENGTH_MAX) {
+                putShared(env, "MARATHON_APP_LABEL_" + name, value);
+                names.append(names.isEmpty() ? "" : " ").append(name);
+            }
+        });
+        putShared(env, "MARATHON_APP_LABELS", names.toString());
+    }
+
+    private static void putPorts(SortedMap<String, String> env, AppDefinition definition, List<Integer> hostPorts) {
+        var ports = definition.networking().ports();
+        for (int i = 0; i < hostPorts.size(); i++) {
+            var port = String.valueOf(hostPorts.get(i));
+            putShared(env, "PORT" + i, port);
+            int requested = definition.networking().requested(ports.get(i));
+            if (requested != 0) {
+                putShared(env, "PORT_" + requested, port);
+            }
+            ports.get(i).name().ifPresent(name -> putShared(env, "PORT_" + variable(name), port));
+        }
+        if (!hostPorts.isEmpty()) {
+            putShared(env, "PORT", String.valueOf(hostPorts.get(0)));
+            putShared(
+                    env,
+                    "PORTS",
+                    String.join(",", hostPorts.stream().map(String::valueOf).toList()));
+        }
+    }
+
+    private static String variable(String name) {
+        return NOT_IN_NAMES.matcher(name.toUpperCase(Locale.ROOT)).replaceAll("_");
+    }
+
+    /** Interns the variable, because the master keeps the environment of every task and most of it repeats. */
+    private static void putShared(SortedMap<String, String> env, String name, String value) {
+        env.put(name.intern(), value.intern());
+    }
+}

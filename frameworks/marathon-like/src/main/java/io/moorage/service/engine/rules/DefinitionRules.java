@@ -1,0 +1,47 @@
+package io.moorage.service.engine.rules;
+
+import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Refusal;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.Refusals;
+import io.moorage.workload.spec.Admission;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rules for a submitted definition that depend on the caller or on other apps, or that scaling can break. */
+public final class DefinitionRules {
+    private DefinitionRules() {}
+
+    /** Checks the launch policy for every task of an instance. */
+    public static Optional<Refusal> policy(Requester caller, AppDefinition app) {
+        return app.tasks().stream()
+                .flatMap(task -> Admission.violation(caller, task.launchSpec()).stream())
+                .findFirst()
+                .map(message -> Refusal.of(Refusal.Kind.FORBIDDEN, message));
+    }
+
+    public static Optional<Refusal> externalVolumes(AppDefinition app, Stream<App> others) {
+        var volumes = app.options().externalVolumes();
+        if (volumes.isEmpty()) {
+            return Optional.empty();
+        }
+        if (app.instances() > 1) {
+            return Optional.of(
+                    Refusals.invalidObject("/instances", "An app with an external volume can have only one instance."));
+        }
+        if (app.lifecycle().upgrade().maximumOverCapacity() > 0) {
+            return Optional.of(Refusals.invalidObject(
+                    "/upgradeStrategy/maximumOverCapacity", "Must be 0 for an app with an external volume."));
+        }
+        return others.filter(other -> !other.id().equals(app.id()))
+                .flatMap(other -> other.definition().options().externalVolumes().stream())
+                .filter(used -> !used.shared()
+                        && volumes.stream()
+                                .anyMatch(own -> !own.shared() && own.name().equals(used.name())))
+                .findFirst()
+                .map(used -> Refusals.invalidObject(
+                        "/container/volumes",
+                        "Another app uses volume '%s'. Choose another name, or set 'shared'.".formatted(used.name())));
+    }
+}

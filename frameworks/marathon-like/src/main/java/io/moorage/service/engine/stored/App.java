@@ -1,0 +1,43 @@
+package io.moorage.service.engine.stored;
+
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppId;
+import io.moorage.service.model.Rollout;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An app as it is wanted now.
+ *
+ * @param version of the last change of any kind; grows
+ * @param configVersion of the last change that replaces instances
+ * @param lastScalingAt the version that last changed the count
+ * @param sameConfigs earlier configuration versions that equal this one and still had instances when it was stored
+ */
+public record App(
+        AppDefinition definition,
+        Instant version,
+        Instant configVersion,
+        Instant lastScalingAt,
+        List<Instant> sameConfigs) {
+    public App {
+        sameConfigs = List.copyOf(sameConfigs);
+    }
+
+    public App(AppDefinition definition, Instant version, Instant configVersion, Instant lastScalingAt) {
+        this(definition, version, configVersion, lastScalingAt, List.of());
+    }
+
+    /** Returns whether the instance has this configuration, so that it need not be replaced. */
+    public boolean matches(Instance instance) {
+        return configVersion.equals(instance.configVersion()) || sameConfigs.contains(instance.configVersion());
+    }
+
+    public Rollout rollout() {
+        return definition.lifecycle().rollout();
+    }
+
+    public AppId id() {
+        return definition.id();
+    }
+}

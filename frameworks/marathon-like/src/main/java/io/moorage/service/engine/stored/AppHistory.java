@@ -1,0 +1,67 @@
+package io.moorage.service.engine.stored;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What an app has been through.
+ *
+ * @param delay absent when the app may launch at once
+ * @param exits the newest first, at most {@link #EXITS_MAX}
+ * @param outcomes the newest version first
+ */
+public record AppHistory(Optional<LaunchDelay> delay, List<Exit> exits, List<Outcome> outcomes) {
+    /** The number of versions of an app that are kept. */
+    public static final int VERSIONS_MAX = 50;
+
+    public static final int EXITS_MAX = 10;
+    public static final AppHistory NONE = new AppHistory(Optional.empty(), List.of(), List.of());
+
+    /** The result of deploying a version. Without a failure, the version became healthy. */
+    public record Outcome(Instant version, Optional<String> failure) {}
+
+    public AppHistory {
+        exits = List.copyOf(exits);
+        outcomes = List.copyOf(outcomes);
+    }
+
+    public AppHistory with(Exit exit) {
+        var kept = new ArrayList<Exit>();
+        kept.add(exit);
+        exits.stream().limit(EXITS_MAX - 1).forEach(kept::add);
+        return new AppHistory(delay, kept, outcomes);
+    }
+
+    public AppHistory with(Optional<LaunchDelay> changed) {
+        return new AppHistory(changed, exits, outcomes);
+    }
+
+    public AppHistory with(Outcome outcome) {
+        var kept = new ArrayList<>(List.of(outcome));
+        for (var earlier : outcomes) {
+            boolean room = kept.size() < VERSIONS_MAX || lastHealthy().equals(Optional.of(earlier.version));
+            if (room && !earlier.version.equals(outcome.version)) {
+                kept.add(earlier);
+            }
+        }
+        return new AppHistory(delay, exits, kept);
+    }
+
+    public Optional<Outcome> outcome(Instant version) {
+        return outcomes.stream()
+                .filter(outcome -> outcome.version.equals(version))
+                .findFirst();
+    }
+
+    /** Returns the versions that became healthy, the newest first. */
+    public Stream<Instant> healthy() {
+        return outcomes.stream().filter(outcome -> outcome.failure.isEmpty()).map(Outcome::version);
+    }
+
+    public Optional<Instant> lastHealthy() {
+        return healthy().findFirst();
+    }
+}

@@ -1,0 +1,94 @@
+package io.moorage.service.engine.stored;
+
+import io.moorage.service.model.AppId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A change of one or more apps, which locks them until it is complete. Its stages (Marathon's "steps") run in order, and
+ * the steps of one stage (Marathon's "actions") run together.
+ *
+ * @param stage the index of the current stage
+ * @param failure why the deployment missed its progress deadline
+ * @param rollback whether it undoes another change; a rollback is never rolled back automatically
+ */
+public record Deployment(
+        String id,
+        Instant version,
+        List<Step> steps,
+        int stage,
+        boolean paused,
+        Optional<String> failure,
+        boolean rollback) {
+    public Deployment {
+        steps = List.copyOf(steps);
+    }
+
+    /** Marathon's words, under which clients know them. */
+    public enum Action {
+        StartApplication,
+        ScaleApplication,
+        RestartApplication,
+        StopApplication
+    }
+
+    /**
+     * The change of one app.
+     *
+     * @param from the app's version before the change
+     * @param canary whether only canaries may start, because the step has not been promoted
+     */
+    public record Step(AppId appId, Action action, boolean pod, int stage, Optional<Instant> from, boolean canary) {
+        public String actionName() {
+            return pod ? action.name().replace("Application", "Pod") : action.name();
+        }
+
+        public Step inStage(int index) {
+            return new Step(appId, action, pod, index, from, canary);
+        }
+
+        Step promoted() {
+            return new Step(appId, action, pod, stage, from, false);
+        }
+    }
+
+    public List<List<Step>> stages() {
+        return stages(steps);
+    }
+
+    public static List<List<Step>> stages(List<Step> steps) {
+        return List.copyOf(steps.stream()
+                .collect(Collectors.groupingBy(Step::stage, TreeMap::new, Collectors.toList()))
+                .values());
+    }
+
+    public List<Step> current() {
+        return steps.stream().filter(step -> step.stage == stage).toList();
+    }
+
+    public Step step(AppId app) {
+        return steps.stream().filter(step -> step.appId.equals(app)).findFirst().orElseThrow();
+    }
+
+    public boolean halted() {
+        return paused || failure.isPresent();
+    }
+
+    public Deployment inNextStage() {
+        return new Deployment(id, version, steps, stage + 1, paused, failure, rollback);
+    }
+
+    public Deployment with(boolean pause, Optional<String> failed) {
+        return new Deployment(id, version, steps, stage, pause, failed, rollback);
+    }
+
+    public Deployment promoted(List<Step> chosen) {
+        var changed = steps.stream()
+                .map(step -> chosen.contains(step) ? step.promoted() : step)
+                .toList();
+        return new Deployment(id, version, changed, stage, paused, failure, rollback);
+    }
+}

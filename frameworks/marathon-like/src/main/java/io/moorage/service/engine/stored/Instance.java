@@ -1,0 +1,216 @@
+package io.moorage.service.engine.stored;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.service.model.AppId;
+import io.moorage.workload.LaunchedTask;
+import io.moorage.workload.offer.AgentOffer;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One launch of an app, from its acceptance to its last status. The record is put beside the Accept.
+ *
+ * @param version of the app when it was launched
+ * @param attributes of its agent, as texts; what constraints of later launches compare with
+ * @param checked whether it has a health check, so that running alone does not mean that it works
+ */
+public record Instance(
+        TaskId taskId,
+        AppId appId,
+        Instant version,
+        Instant configVersion,
+        Place place,
+        boolean checked,
+        Instant stagedAt,
+        Optional<Instant> startedAt,
+        Condition condition,
+        Optional<Boolean> healthy,
+        Optional<Instant> unreachableSince,
+        InstanceDetails details,
+        Serving serving)
+        implements LaunchedTask {
+
+    /** How far it has come. The order is the one in which victims are chosen. */
+    public enum Condition {
+        UNREACHABLE,
+        STAGING,
+        STARTING,
+        RUNNING
+    }
+
+    /** Where it runs. */
+    public record Place(
+            AgentId agentId, String host, String ip, List<Integer> ports, SortedMap<String, String> attributes) {
+        public Place {
+            ports = List.copyOf(ports);
+            attributes = attributes.isEmpty()
+                    ? Collections.emptySortedMap()
+                    : Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
+        }
+
+        public Optional<String> region() {
+            return Optional.ofNullable(attributes.get(AgentOffer.REGION));
+        }
+
+        public Optional<String> zone() {
+            return Optional.ofNullable(attributes.get(AgentOffer.ZONE));
+        }
+
+        /** Returns the attributes together with the hostname. */
+        public Map<String, String> location() {
+            var location = new HashMap<>(attributes);
+            location.put(AgentOffer.HOSTNAME, host);
+            return location;
+        }
+    }
+
+    @Override
+    public AgentId agentId() {
+        return place.agentId();
+    }
+
+    /** Returns Marathon's instance ID. */
+    public String id() {
+        return AppId.instanceOf(taskId.value());
+    }
+
+    public boolean isPod() {
+        return !details.containers().isEmpty();
+    }
+
+    @Override
+    public List<TaskId> taskIds() {
+        return isPod()
+                ? details.containers().stream().map(ContainerState::taskId).toList()
+                : List.of(taskId);
+    }
+
+    /** Returns the state that clients see. */
+    public TaskState state() {
+        if (stopping() && !unreachable()) {
+            return TaskState.TASK_KILLING;
+        }
+        return switch (condition) {
+            case UNREACHABLE -> TaskState.TASK_UNREACHABLE;
+            case STAGING -> TaskState.TASK_STAGING;
+            case STARTING -> TaskState.TASK_STARTING;
+            case RUNNING -> TaskState.TASK_RUNNING;
+        };
+    }
+
+    /** Returns the state of one of its tasks. */
+    public TaskState state(TaskId task) {
+        if (!isPod()) {
+            return state();
+        }
+        return details.containers().stream()
+                .filter(container -> container.taskId().equals(task))
+                .map(ContainerState::state)
+                .filter(own -> own.terminal() || !(stopping() || unreachable()))
+                .findFirst()
+                .orElseGet(this::state);
+    }
+
+    public boolean unreachable() {
+        return condition == Condition.UNREACHABLE;
+    }
+
+    public boolean running() {
+        return condition == Condition.RUNNING;
+    }
+
+    /** Whether it serves its users, as far as anyone knows. */
+    public boolean works() {
+        return running() && !stopping() && serving.ready() && (!checked || healthy.orElse(false));
+    }
+
+    public boolean stopping() {
+        return serving.stopping();
+    }
+
+    /** Returns when a working instance has worked for the given time. */
+    public Instant stableAt(int seconds) {
+        return serving.workingSince().or(() -> startedAt).orElse(stagedAt).plusSeconds(seconds);
+    }
+
+    public Instance withServing(Serving changed) {
+        return with(place, details, changed);
+    }
+
+    public Instance withDetails(InstanceDetails changed) {
+        return with(place, changed, serving);
+    }
+
+    /** Applies the status of one container. A pod instance runs once all of its live containers do. */
+    public Instance withContainer(TaskStatus status) {
+        var changed = details.withStatus(taskIds().indexOf(status.taskId()), status);
+        boolean runs = changed.live().allMatch(container -> container.state() == TaskState.TASK_RUNNING);
+        boolean stages = changed.live().anyMatch(container -> container.state() == TaskState.TASK_STAGING);
+        var waiting = stages ? Condition.STAGING : Condition.STARTING;
+        return status.state().terminal() && status.state() != TaskState.TASK_FINISHED
+                ? withDetails(changed)
+                : withDetails(changed)
+                        .reached(runs ? Condition.RUNNING : waiting, status.timestamp(), changed.healthy());
+    }
+
+    public Instance withIp(String ip) {
+        return with(new Place(place.agentId(), place.host(), ip, place.ports(), place.attributes()), details, serving);
+    }
+
+    public Instance asUnreachable(Instant since) {
+        return unreachable() ? this : with(Condition.UNREACHABLE, startedAt, healthy, Optional.of(since));
+    }
+
+    /** Reachable again, or further than before. A step back is an old status that came late. */
+    public Instance reached(Condition now, Instant at, Optional<Boolean> health) {
+        if (!unreachable() && now.compareTo(condition) < 0) {
+            return this;
+        }
+        var started = now == Condition.RUNNING ? Optional.of(startedAt.orElse(at)) : startedAt;
+        return with(now, started, health.isPresent() ? health : healthy, Optional.empty());
+    }
+
+    private Instance with(Place newPlace, InstanceDetails newDetails, Serving newServing) {
+        return new Instance(
+                taskId,
+                appId,
+                version,
+                configVersion,
+                newPlace,
+                checked,
+                stagedAt,
+                startedAt,
+                condition,
+                healthy,
+                unreachableSince,
+                newDetails,
+                newServing);
+    }
+
+    private Instance with(
+            Condition changed, Optional<Instant> started, Optional<Boolean> health, Optional<Instant> since) {
+        return new Instance(
+                taskId,
+                appId,
+                version,
+                configVersion,
+                place,
+                checked,
+                stagedAt,
+                started,
+                changed,
+                health,
+                since,
+                details,
+                serving);
+    }
+}

@@ -1,0 +1,141 @@
+package io.moorage.service.engine.stored;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.CheckStatus;
+import io.moorage.api.HealthResult;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.HealthResultJson;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.state.StoredJson;
+import io.moorage.workload.volume.VolumeBinding;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The state that only some instances have.
+ *
+ * @param containers those of a pod, in the order of its definition; empty for an app
+ * @param checkResult the last result of an app's {@code check}, in Marathon's JSON
+ * @param bindingId the {@link VolumeBinding#id} of a resident instance
+ * @param healthResults the last reported state of each health check of an app
+ */
+public record InstanceDetails(
+        List<ContainerState> containers,
+        Optional<JsonNode> checkResult,
+        Optional<String> bindingId,
+        List<HealthResult> healthResults) {
+    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty(), Optional.empty(), List.of());
+
+    public InstanceDetails {
+        containers = List.copyOf(containers);
+    }
+
+    public static InstanceDetails staged(AppDefinition app, String instanceId, Instant now) {
+        return app.pod()
+                .map(pod -> new InstanceDetails(
+                        pod.containers().stream()
+                                .map(container -> new ContainerState(
+                                        ContainerState.taskId(instanceId, container.name()),
+                                        container.name(),
+                                        TaskState.TASK_STAGING,
+                                        !container.task().healthChecks().isEmpty(),
+                                        Optional.empty(),
+                                        now))
+                                .toList(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of()))
+                .orElse(NONE);
+    }
+
+    InstanceDetails withStatus(int container, TaskStatus status) {
+        var changed = new ArrayList<>(containers);
+        changed.set(container, containers.get(container).after(status));
+        return new InstanceDetails(changed, checkResult, bindingId, healthResults);
+    }
+
+    public InstanceDetails withCheck(CheckStatus status) {
+        var json = JsonText.object();
+        switch (status) {
+            case CheckStatus.Http http ->
+                http.statusCode().ifPresent(value -> json.putObject("http").put("statusCode", value));
+            case CheckStatus.Tcp(var succeeded) ->
+                succeeded.ifPresent(value -> json.putObject("tcp").put("succeeded", value));
+            case CheckStatus.Command(var code) ->
+                code.ifPresent(value -> json.putObject("command").put("exitCode", value));
+        }
+        return new InstanceDetails(
+                containers, json.isEmpty() ? Optional.empty() : Optional.of(json), bindingId, healthResults);
+    }
+
+    public InstanceDetails withHealth(List<HealthResult> results) {
+        return new InstanceDetails(containers, checkResult, bindingId, results);
+    }
+
+    public InstanceDetails boundTo(VolumeBinding binding) {
+        return new InstanceDetails(containers, checkResult, Optional.of(binding.id()), healthResults);
+    }
+
+    public Stream<ContainerState> live() {
+        return containers.stream().filter(container -> !container.state().terminal());
+    }
+
+    /** Returns false if any live container is unhealthy, true if all pass their checks, and otherwise empty. */
+    Optional<Boolean> healthy() {
+        var results = live().filter(ContainerState::checked)
+                .map(ContainerState::healthy)
+                .toList();
+        if (results.contains(Optional.of(false))) {
+            return Optional.of(false);
+        }
+        return results.contains(Optional.<Boolean>empty())
+                        || containers.stream().noneMatch(ContainerState::checked)
+                ? Optional.empty()
+                : Optional.of(true);
+    }
+
+    void write(ObjectNode instance) {
+        healthResults.forEach(result -> HealthResultJson.write(
+                instance.withArrayProperty("healthResults").addObject(), result));
+        bindingId.ifPresent(id -> instance.put("bindingId", id));
+        checkResult.ifPresent(result -> instance.set("checkResult", result));
+        for (var container : containers) {
+            var json = instance.withArrayProperty("containers")
+                    .addObject()
+                    .put("taskId", container.taskId().value())
+                    .put("name", container.name())
+                    .put("state", container.state().name())
+                    .put("checked", container.checked());
+            container.healthy().ifPresent(healthy -> json.put("healthy", healthy));
+            StoredJson.time(json, "since", container.since());
+        }
+    }
+
+    static InstanceDetails read(JsonNode instance) {
+        var details = new InstanceDetails(
+                instance.path("containers")
+                        .valueStream()
+                        .map(json -> new ContainerState(
+                                new TaskId(StoredJson.text(json, "taskId")),
+                                StoredJson.text(json, "name"),
+                                TaskState.valueOf(StoredJson.text(json, "state")),
+                                json.get("checked").booleanValue(),
+                                Optional.ofNullable(json.get("healthy")).map(JsonNode::booleanValue),
+                                StoredJson.time(json, "since")))
+                        .toList(),
+                Optional.ofNullable(instance.get("checkResult")),
+                Optional.ofNullable(instance.get("bindingId")).map(JsonNode::asText),
+                instance.path("healthResults")
+                        .valueStream()
+                        .map(HealthResultJson::read)
+                        .toList());
+        return details.equals(NONE) ? NONE : details;
+    }
+}

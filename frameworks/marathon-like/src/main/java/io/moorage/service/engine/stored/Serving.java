@@ -1,0 +1,110 @@
+package io.moorage.service.engine.stored;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.CheckStatus;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.ReadinessCheck;
+import io.moorage.workload.state.StoredJson;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of an instance's way into and out of discovery. It holds the settings that it needs, because an instance can
+ * outlive its version and its app.
+ *
+ * @param awaitedStatuses the responses that pass the readiness check; empty once it has passed, or without a check
+ * @param lastStatus the latest response to the readiness check
+ * @param lastBody the body of that response, with {@code preserveLastResponse}
+ * @param workingSince when the instance last began to work
+ * @param stopping whether the instance has left discovery in order to be killed; never undone
+ * @param killAt the earliest time of the kill, until the kill is sent
+ */
+public record Serving(
+        List<Integer> awaitedStatuses,
+        Optional<Integer> lastStatus,
+        Optional<CheckStatus.Body> lastBody,
+        Optional<Instant> workingSince,
+        int shutdownDelaySeconds,
+        boolean stopping,
+        Optional<Instant> killAt) {
+    public Serving {
+        awaitedStatuses = List.copyOf(awaitedStatuses);
+    }
+
+    /** Returns the state of a new instance. */
+    public static Serving of(AppDefinition app) {
+        var rollout = app.lifecycle().rollout();
+        return new Serving(
+                rollout.readiness().map(ReadinessCheck::readyStatuses).orElse(List.of()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                rollout.shutdownDelaySeconds(),
+                false,
+                Optional.empty());
+    }
+
+    public boolean ready() {
+        return awaitedStatuses.isEmpty();
+    }
+
+    public boolean killed() {
+        return stopping && killAt.isEmpty();
+    }
+
+    public Serving checked(Optional<CheckStatus> result) {
+        if (ready() || !(result.orElse(null) instanceof CheckStatus.Http(var status, var body))) {
+            return this;
+        }
+        return new Serving(
+                status.filter(awaitedStatuses::contains).isPresent() ? List.of() : awaitedStatuses,
+                status,
+                body,
+                workingSince,
+                shutdownDelaySeconds,
+                stopping,
+                killAt);
+    }
+
+    public Serving working(Instant since) {
+        return new Serving(
+                awaitedStatuses, lastStatus, lastBody, Optional.of(since), shutdownDelaySeconds, stopping, killAt);
+    }
+
+    public Serving stopped(Optional<Instant> pendingKill) {
+        return new Serving(
+                awaitedStatuses, lastStatus, lastBody, workingSince, shutdownDelaySeconds, true, pendingKill);
+    }
+
+    void write(ObjectNode json) {
+        json.put("stopping", stopping);
+        awaitedStatuses.forEach(
+                status -> json.withArrayProperty("awaitedStatuses").add(status));
+        lastStatus.ifPresent(status -> json.put("lastStatus", status));
+        lastBody.ifPresent(
+                body -> json.put("lastContentType", body.contentType()).put("lastBody", body.text()));
+        workingSince.ifPresent(at -> StoredJson.time(json, "workingSince", at));
+        killAt.ifPresent(at -> StoredJson.time(json, "killAt", at));
+        if (shutdownDelaySeconds != 0) {
+            json.put("shutdownDelaySeconds", shutdownDelaySeconds);
+        }
+    }
+
+    static Serving read(JsonNode json) {
+        return new Serving(
+                json.path("awaitedStatuses")
+                        .valueStream()
+                        .map(JsonNode::intValue)
+                        .toList(),
+                json.optional("lastStatus").map(JsonNode::intValue),
+                json.optional("lastBody")
+                        .map(text -> new CheckStatus.Body(
+                                json.path("lastContentType").asText(), text.asText())),
+                StoredJson.optionalTime(json, "workingSince"),
+                json.path("shutdownDelaySeconds").intValue(),
+                json.get("stopping").booleanValue(),
+                StoredJson.optionalTime(json, "killAt"));
+    }
+}
