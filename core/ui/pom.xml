@@ -12,6 +12,16 @@
   <name>Moorage :: User interface</name>
   <description>The web page of a master: TypeScript and Preact, bundled by esbuild into a jar. No Java code.</description>
 
+  <dependencies>
+    <!-- Writes the OpenAPI document from which the TypeScript types are generated. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-protocol</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>
@@ -55,6 +65,25 @@
                 <MOOR_CHECK_TYPES>yes</MOOR_CHECK_TYPES>
               </environmentVariables>
             </configuration>
+            <executions>
+              <execution>
+                <id>write-openapi</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.moorage.protocol.openapi.OpenApiDocument</argument>
+                    <argument>${project.build.directory}/openapi.json</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

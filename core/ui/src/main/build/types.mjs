@@ -1,21 +1,12 @@
 // Generates src/main/web/schema.d.ts, with one type for each schema of the master's OpenAPI document.
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { load } from 'js-yaml';
+// The Maven build writes that document; `./moor test` and `mvn -pl core/ui -am package` do so.
+import { readFileSync, writeFileSync } from 'node:fs';
 import { compile } from 'json-schema-to-typescript';
 
-const SOURCES = '../master/src/main/resources/io/moorage/master/openapi';
-
-const schemas = {};
-for (const filename of readdirSync(SOURCES).filter((name) => name.endsWith('.yaml'))) {
-  const area = load(readFileSync(join(SOURCES, filename), 'utf8'), { filename });
-  for (const [title, schema] of Object.entries(area.components?.schemas ?? {})) {
-    if (title in schemas) {
-      throw new Error(`Schema '${title}' of ${filename} is already defined in another file.`);
-    }
-    schemas[title] = { ...schema, title };
-  }
-}
+const document = JSON.parse(readFileSync('target/openapi.json', 'utf8'));
+const schemas = Object.fromEntries(
+  Object.entries(document.components.schemas).map(([title, schema]) => [title, { ...schema, title }]),
+);
 
 const root = { type: 'object', properties: schemas, required: Object.keys(schemas), components: { schemas } };
 const types = await compile(root, 'Schemas', {

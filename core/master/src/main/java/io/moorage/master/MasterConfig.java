@@ -10,14 +10,14 @@ import io.moorage.engine.state.Decided;
 import io.moorage.grid.RingBounds;
 import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.history.Chronicle;
-import io.moorage.master.http.HttpConfig;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.membership.ListenAddress;
-import io.moorage.master.operator.OperatorStreams;
+import io.moorage.master.mesos.operator.OperatorStreams;
 import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.peers.MasterAddress;
-import io.moorage.master.plugins.ChosenAllocator;
-import io.moorage.master.plugins.PluginHostConfig;
+import io.moorage.master.plugins.allocator.ChosenAllocator;
+import io.moorage.master.plugins.runtime.PluginHostConfig;
+import io.moorage.master.server.HttpConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -274,5 +274,16 @@ public record MasterConfig(
 
     private static String seconds(Duration time) {
         return MesosDuration.format(time);
+    }
+
+    PluginHostConfig pluginHost(DataDirectory data) {
+        return new PluginHostConfig(
+                data.plugins(),
+                data.unpacked(),
+                plugins.bundled(),
+                plugins.settings(),
+                plugins.trusted(),
+                plugins.destinations(),
+                limits.callbackTimeout());
     }
 }

@@ -1,10 +1,10 @@
 package io.moorage.master;
 
 import io.moorage.api.ClusterId;
-import io.moorage.master.http.HttpConfig;
 import io.moorage.master.membership.Membership;
 import io.moorage.master.membership.PeerInfo;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
 import io.moorage.trust.ClusterSecret;

@@ -7,17 +7,19 @@ import io.moorage.engine.turn.Turn;
 import io.moorage.grid.Copy;
 import io.moorage.grid.FollowerCopy;
 import io.moorage.master.changes.RecentChanges;
+import io.moorage.master.events.EventRing;
+import io.moorage.master.events.StandbyReads;
+import io.moorage.master.grid.GridRoutes;
 import io.moorage.master.grid.GridTunnels;
 import io.moorage.master.grid.MasterGrid;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.HistoryPage;
 import io.moorage.master.history.HistoryPages;
-import io.moorage.master.http.EventRing;
-import io.moorage.master.http.StandbyReads;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.Peers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.Routes;
 import io.vertx.core.Vertx;
-import io.vertx.ext.web.Router;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Connects a master's event streams and task history to the grid. The leader feeds all three from its turns; a standby
  * feeds the first two from the leader's ring.
  */
-final class StateReplication implements FollowerCopy.Listener {
+final class StateReplication implements FollowerCopy.Listener, Feature {
     private static final Logger LOG = LoggerFactory.getLogger(StateReplication.class);
     private static final long CHECK_MILLIS = 250;
 
@@ -75,13 +77,10 @@ final class StateReplication implements FollowerCopy.Listener {
         return grid;
     }
 
-    StandbyReads reads() {
-        return reads;
-    }
-
-    void mount(Router router) {
-        router.get(GridTunnels.PATH).handler(members.tunnels()::handle);
-        router.get(StandbyReads.PATH).handler(reads::position);
+    @Override
+    public void mount(Routes routes) {
+        new GridRoutes(grid, members.tunnels()).mount(routes);
+        reads.mount(routes);
     }
 
     /** Starts the grid once the master is ready, or its group has a leader: earlier, it would slow down the start. */

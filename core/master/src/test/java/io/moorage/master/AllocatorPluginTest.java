@@ -7,7 +7,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.master.plugins.ChosenAllocator;
+import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
 import io.moorage.testing.Await;
 import java.io.IOException;

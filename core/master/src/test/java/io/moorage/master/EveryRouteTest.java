@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.link.ExecFrame;
+import io.moorage.protocol.Operation;
 import io.moorage.testing.Await;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Route;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever comes to any path that is mounted is known, and sees and changes what is theirs. Routes are taken from the router, so a new one is walked, too. */
 class EveryRouteTest {
+    private static final List<String> FILES =
+            List.of("/files/browse", "/files/read", "/files/download", "/files/debug", "/files/read.json");
     private static final String EVENTS = "/moorage/v1/events";
     /**
      * What anybody may ask: whether there is a master, of which version, where it leads, and the page that asks for a token. Those below
@@ -53,7 +53,10 @@ class EveryRouteTest {
             "/moorage/v1/peer/keys",
             "/moorage/v1/peer/position",
             "/moorage/v1/peer/usage",
-            "/moorage/v1/peer/x",
+            // These respond with 404 unless the cluster has a secret.
+            "/moorage/v1/cluster/authority",
+            "/moorage/v1/cluster/join",
+            "/moorage/v1/cluster/renewal",
             // Its ticket comes from an authorized request.
             ExecFrame.PATH,
             // Their first message says who they are.
@@ -101,29 +104,25 @@ class EveryRouteTest {
     }
 
     private static void walk(BiConsumer<String, String> visitor) {
-        for (var route : tenants.master.master.routes()) {
-            if (route.getPath() != null) {
-                methods(route).forEach(method -> visitor.accept(method, path(route)));
-            }
+        for (var operation : tenants.master.master.operations()) {
+            var methods = operation.method().equals(Operation.ANY_METHOD)
+                    ? List.of("GET", "POST", "PUT", "DELETE")
+                    : List.of(operation.method());
+            var paths = operation.path().equals("/files/{rest*}") ? FILES : List.of(path(operation));
+            methods.forEach(method -> paths.forEach(path -> visitor.accept(method, path)));
         }
     }
 
-    private static Stream<String> methods(Route route) {
-        return route.methods() == null || route.methods().isEmpty()
-                ? Stream.of("GET", "POST", "PUT", "DELETE")
-                : route.methods().stream().map(HttpMethod::name);
-    }
-
-    /** With the ids of what is blue's. */
-    private static String path(Route route) {
-        var path = route.getPath()
-                .replace("frameworks/:id", "frameworks/" + tenants.blueId)
-                .replace("agents/:id", "agents/" + tenants.agentId())
-                .replace("plugins/:id", "plugins/board")
-                .replace(":frameworkId", tenants.blueId)
-                .replace(":taskId", "t")
-                .replaceAll(":[a-zA-Z]+", "x");
-        return route.isExactPath() || !path.endsWith("/") ? path : path + "x";
+    /** Fills in the IDs of blue's objects. */
+    private static String path(Operation<?, ?> operation) {
+        return operation
+                .path()
+                .replace("{frameworkId}", tenants.blueId)
+                .replace("{agentId}", tenants.agentId())
+                .replace("{pluginId}", "board")
+                .replace("{taskId}", "t")
+                .replace("v1{rest*}", "v1")
+                .replaceAll("\\{[^}]+}", "x");
     }
 
     @Test

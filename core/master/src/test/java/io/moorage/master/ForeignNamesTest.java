@@ -3,7 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;

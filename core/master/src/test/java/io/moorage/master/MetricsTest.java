@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Reservation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
-import io.moorage.master.plugins.ChosenAllocator;
+import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
 import io.moorage.testing.Await;
 import java.io.IOException;

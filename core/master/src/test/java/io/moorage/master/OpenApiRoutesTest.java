@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
-import io.moorage.master.identity.Door;
 import io.moorage.master.identity.IdentityConfig;
+import io.moorage.protocol.StandbyMode;
+import io.moorage.protocol.api.StatusApi;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.KnownAuthorities;
-import io.vertx.ext.web.Route;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -87,15 +87,16 @@ class OpenApiRoutesTest {
                 .isEqualTo(new ObjectMapper()
                         .readTree(send("GET", "/version").body())
                         .get("version"));
-        assertThat(Door.elsewhere(ROOT + "/openapi.json")).isEqualTo(Door.Elsewhere.ANSWERED);
+        assertThat(StatusApi.GET_OPEN_API.standby()).isEqualTo(StandbyMode.LOCAL);
     }
 
     @Test
     void shouldDocumentExactlyTheRoutesOfTheRouter() {
         // given
-        var mounted = master.routes().stream()
-                .flatMap(OpenApiRoutesTest::signatures)
-                .distinct()
+        var mounted = master.operations().stream()
+                .filter(operation -> operation.path().startsWith(ROOT))
+                .map(operation -> operation.method() + " "
+                        + operation.path().substring(ROOT.length()).replaceAll("\\{[^}]+}", "*"))
                 .toList();
 
         // when
@@ -149,15 +150,6 @@ class OpenApiRoutesTest {
                             .map(match -> match.group(1))
                             .toList());
         }
-    }
-
-    /** A route without methods is a guard in front of other routes. */
-    private static Stream<String> signatures(Route route) {
-        if (route.getPath() == null || !route.getPath().startsWith(ROOT + "/") || route.methods() == null) {
-            return Stream.empty();
-        }
-        var path = route.getPath().substring(ROOT.length()).replaceAll(":\\w+", "*") + (route.isExactPath() ? "" : "*");
-        return route.methods().stream().map(method -> method.name() + " " + path);
     }
 
     private static List<Operation> operations() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
-import io.moorage.master.operator.OperatorStreams;
+import io.moorage.master.mesos.operator.OperatorStreams;
 import io.moorage.testing.Await;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;

@@ -3,7 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.PluginId;
-import io.moorage.master.plugins.ChosenAllocator;
+import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
 import io.moorage.master.zipped.GreetingPlugin;
 import io.moorage.testing.Await;

@@ -5,7 +5,7 @@ import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.EngineConfig;
 import io.moorage.grid.RingBounds;
 import io.moorage.master.agents.AgentLinkConfig;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.RatisShutdown;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -12,7 +12,7 @@ import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.hosting.process.PluginProcess;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.master.zipped.GoodPlugin;
 import io.moorage.master.zipped.KeepingPlugin;
 import io.moorage.testing.Await;

@@ -1,7 +1,7 @@
 package io.moorage.master;
 
-import io.moorage.master.http.HttpConfig;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.core.Hazelcast;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
-import io.moorage.master.grid.GridTunnels;
-import io.moorage.master.http.HttpConfig;
-import io.moorage.master.http.StandbyReads;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.server.HttpConfig;
+import io.moorage.protocol.api.PeerApi;
 import io.moorage.testing.Await;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
@@ -157,7 +156,7 @@ class SharedGridTest {
             assertThat(get(client, standby + STATE, "invalid").statusCode()).isEqualTo(401);
             assertThat(get(client, standby + "/moorage/v1/lists/changes", owner).body())
                     .contains("A leader was elected");
-            for (var path : List.of(GridTunnels.PATH, StandbyReads.PATH)) {
+            for (var path : List.of(PeerApi.CONNECT_GRID.path(), PeerApi.GET_PEER_POSITION.path())) {
                 assertThat(get(client, standby + path, owner).body()).contains("Only masters");
             }
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), gridPort(data, standby))) {

@@ -1,4 +1,4 @@
-/** Declares the operations of the native API. Each subpackage holds the operations and records of one feature. */
+/** How an operation of the HTTP API is declared. The declarations themselves are in the package {@code api}. */
 @NullMarked
 package io.moorage.protocol;
 

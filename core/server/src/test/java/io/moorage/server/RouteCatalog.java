@@ -2,8 +2,8 @@ package io.moorage.server;
 
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;
-import io.moorage.master.MountedRoutes;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
+import io.moorage.protocol.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,11 @@ final class RouteCatalog {
         try (var master = Master.start(MasterConfig.in(data)
                 .listeningOn(HttpConfig.on("127.0.0.1", 0))
                 .withPlugins(new MasterConfig.Plugins(List.of(), Map.of(), Map.of(), Set.of())))) {
-            return MountedRoutes.requests(master, METHODS).stream()
+            return master.operations().stream()
+                    .flatMap(operation -> (operation.method().equals(Operation.ANY_METHOD)
+                                    ? METHODS
+                                    : List.of(operation.method()))
+                            .stream().map(method -> method + " " + operation.path()))
                     .filter(route -> !route.contains("/moorage/v1/peer/"))
                     .toList();
         }

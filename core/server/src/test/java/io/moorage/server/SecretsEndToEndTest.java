@@ -20,8 +20,8 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.master.Master;
 import io.moorage.master.MasterConfig;
-import io.moorage.master.MountedRoutes;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
+import io.moorage.protocol.Operation;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.testing.Await;
 import java.io.IOException;
@@ -255,12 +255,23 @@ class SecretsEndToEndTest {
         var state = client.get("/moorage/v1/state").json();
         var task = client.get("/v2/tasks").json().at("/tasks/0/id").asText();
         var framework = client.get("/v2/info").json().path("frameworkId").asText();
-        var paths = new ArrayList<>(MountedRoutes.paths(master));
+        var paths = new ArrayList<>(
+                master.operations().stream().map(Operation::path).distinct().toList());
         paths.remove("/moorage/v1/events");
-        paths.addAll(List.of("/v2/apps/web", "/v2/queue", "/scheduler/jobs", "/moorage/v1/secrets/db/pw?role=red"));
+        paths.addAll(List.of(
+                "/files/browse",
+                "/files/read",
+                "/files/download",
+                "/files/debug",
+                "/v2/apps/web",
+                "/v2/queue",
+                "/scheduler/jobs",
+                "/moorage/v1/secrets/db/pw?role=red"));
         for (var path : paths) {
-            var filled = path.replace(":frameworkId", framework).replace(":taskId", task);
-            request(master.port(), filled + (path.contains(":taskId") ? "?path=in/pw" : ""), "");
+            var filled = path.replace("{frameworkId}", framework)
+                    .replace("{taskId}", task)
+                    .replaceAll("\\{[^}]+}", "x");
+            request(master.port(), filled + (path.contains("{taskId}") ? "?path=in/pw" : ""), "");
         }
         int agentPort = state.at("/agents/0/port").asInt();
         for (var path : List.of("/state", "/containers", "/flags", "/monitor/statistics")) {

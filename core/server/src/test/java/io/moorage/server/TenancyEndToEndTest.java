@@ -208,21 +208,20 @@ class TenancyEndToEndTest {
         var framework = task.path("framework_id").asText();
         var requests = new TreeSet<String>();
         for (var route : RouteCatalog.ofMaster(up.home().resolve("routes"))) {
-            requests.add(route.replace("frameworks/:id", "frameworks/" + framework)
+            requests.add(route.replace("{frameworkId}", framework)
                             .replace(
-                                    "agents/:id",
+                                    "agents/{agentId}",
                                     "agents/" + task.path("slave_id").asText())
-                            .replace("plugins/:id", "plugins/service")
-                            .replace(":frameworkId", framework)
-                            .replace(":taskId", task.path("id").asText())
+                            .replace("{pluginId}", "service")
+                            .replace("{taskId}", task.path("id").asText())
                             .replaceAll(
-                                    "masters/:\\w+",
+                                    "masters/\\{address}",
                                     "masters/"
                                             + blue.request("GET /")
                                                     .build()
                                                     .uri()
                                                     .getAuthority())
-                            .replaceAll(":[a-zA-Z]+|\\*", "blue")
+                            .replaceAll("\\{[^}]+}", "blue")
                     + (route.endsWith("/file") ? "?path=stdout" : ""));
         }
         requests.addAll(RouteCatalog.ofFramework("marathon-like", "/v2", "blue-app"));

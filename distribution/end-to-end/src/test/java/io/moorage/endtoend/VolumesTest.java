@@ -26,7 +26,7 @@ import io.moorage.api.scheduler.SchedulerCall.Launch;
 import io.moorage.api.scheduler.SchedulerEvent.UpdateOperationStatus;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;

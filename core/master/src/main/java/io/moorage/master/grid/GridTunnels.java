@@ -4,6 +4,7 @@ import io.moorage.grid.hazelcast.GridTransport;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
+import io.moorage.protocol.api.PeerApi;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * local processes out.
  */
 public final class GridTunnels implements GridTransport {
-    public static final String PATH = Peers.PATH + "/grid";
+    private static final String PATH = PeerApi.CONNECT_GRID.path();
     public static final String LOOPBACK = "127.0.0.1";
 
     private static final Logger LOG = LoggerFactory.getLogger(GridTunnels.class);

@@ -233,7 +233,7 @@ public final class Authority {
     }
 
     /** Whether this master has the state on which {@link #mayUse} depends. */
-    boolean hasState() {
+    public boolean hasState() {
         return loop.readable().leads();
     }
 

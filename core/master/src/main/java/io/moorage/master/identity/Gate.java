@@ -1,31 +1,26 @@
 package io.moorage.master.identity;
 
-import io.moorage.api.PluginId;
+import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
-import io.netty.handler.codec.http.QueryStringDecoder;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Permission;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
-/**
- * The one place where a request is let in, before any route sees it. {@link Proofs} finds out who asks.
- */
+/** Authenticates a request and checks the {@link Permission} of its operation. {@link Proofs} identifies the caller. */
 public final class Gate {
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> METRICS = Set.of("/metrics", "/metrics/snapshot");
-    private static final String ADMITTED = "identity.admitted";
     private static final String TEXT = "text/plain; charset=utf-8";
 
     private final IdentityConfig config;
     private final Proofs proofs;
     private final Authority authority;
-    private final Function<String, Optional<PluginId>> plugins;
     private final OpenAnswers open = new OpenAnswers();
 
     /** What a request is to prove, and how a refusal names it. */
@@ -48,169 +43,126 @@ public final class Gate {
         }
     }
 
-    /** @param plugins which plugin answers a decoded path, if one does */
-    public Gate(
-            IdentityConfig config,
-            Tokens tokens,
-            Authority authority,
-            MasterLoop loop,
-            InstantSource clock,
-            Function<String, Optional<PluginId>> plugins) {
+    public Gate(IdentityConfig config, Tokens tokens, Authority authority, MasterLoop loop, InstantSource clock) {
         this.config = config;
         this.proofs = new Proofs(config.credentials(), tokens, loop, clock);
         this.authority = authority;
-        this.plugins = plugins;
     }
 
-    /** Before all routes. */
-    public void mount(Router router) {
-        router.route().handler(this::ofPlugin);
-        router.route().handler(this::ofOnePath);
-        for (var door : Door.ALL) {
-            if (!door.ofOnePath()) {
-                router.route(door.path()).handler(context -> admit(context, door));
-            }
-        }
-        router.route().handler(this::unlessAdmitted);
-    }
-
-    /** Most doors are of one path: looked up, for a scheduler calls thousands of times a second. */
-    private void ofOnePath(RoutingContext context) {
-        var door = Door.of(context.normalizedPath());
-        if (door.isPresent()) {
-            admit(context, door.get());
-        } else {
-            context.next();
-        }
-    }
-
-    private void unlessAdmitted(RoutingContext context) {
-        if (context.get(ADMITTED) == null) {
-            context.fail(404);
-        } else {
-            context.next();
-        }
-    }
-
-    private void ofPlugin(RoutingContext context) {
-        var plugin = decoded(context).flatMap(plugins);
-        if (plugin.isPresent()) {
-            enter(context, reads(context) ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE, caller -> {
-                if (authority.mayUse(caller, plugin.get(), reads(context))) {
-                    let(context, caller);
-                } else if (!authority.hasState()) {
-                    context.response().setStatusCode(503).putHeader("retry-after", "1");
-                    json(context, "This master is not the leader and cannot authorize the request yet.");
-                } else {
-                    forbid(
-                            context,
-                            "'%s' is not authorized to %s plugin '%s'. Ask an administrator to update the master's ACLs."
-                                    .formatted(
-                                            caller.principal().orElse("anonymous"),
-                                            reads(context) ? "view the workloads of" : "make changes through",
-                                            plugin.get().value()));
-                }
-            });
-        } else {
-            context.next();
-        }
-    }
-
-    /** As the routes of plugins are found. */
-    private static Optional<String> decoded(RoutingContext context) {
-        try {
-            return Optional.of(new QueryStringDecoder(context.request().uri()).path());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static boolean reads(RoutingContext context) {
+    /** Whether the method of the request changes nothing. */
+    public static boolean reads(RoutingContext context) {
         return READING.contains(context.request().method().name().toUpperCase(Locale.ROOT));
     }
 
-    private void admit(RoutingContext context, Door door) {
-        if (context.get(ADMITTED) != null) {
-            context.next();
-            return;
+    /** Identifies the caller and applies the checks that precede the audit log. Responds and returns false if they fail. */
+    public boolean authenticate(RoutingContext context, Operation<?, ?> operation) {
+        var realm = realm(operation.permission(), reads(context));
+        var caller = realm.isEmpty() ? Optional.of(Caller.ANYBODY) : identify(context, realm.get());
+        if (caller.isEmpty() || rejects(context, operation, caller.get())) {
+            return false;
         }
-        switch (door.kind()) {
-            case PUBLIC, LINK -> let(context, Caller.ANYBODY);
-            case MESOS_READONLY -> enter(context, Realm.READONLY, caller -> listed(context, door, caller));
-            case MESOS_READWRITE -> enter(context, Realm.READWRITE, caller -> listed(context, door, caller));
-            case MESOS_FRAMEWORKS -> enter(context, Realm.FRAMEWORKS, caller -> active(context, caller));
-            case NATIVE ->
-                enter(
-                        context,
-                        reads(context) ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE,
-                        caller -> listed(context, door, caller));
-        }
+        caller.get().remember(context);
+        caller.get().token().ifPresent(token -> open.opened(token, context));
+        return true;
     }
 
-    private void listed(RoutingContext context, Door door, Caller caller) {
-        // The one of Mesos' paths that changes something when it is only read.
-        boolean toggles = door.needs().isPresent() && door.kind() == Door.Kind.MESOS_READWRITE;
-        boolean may = !(toggles && caller.readOnly())
-                && door.needs()
-                        .map(action -> action == Action.GET_ENDPOINT
-                                ? authority.reads(caller, door.path().replaceFirst("^/master", ""))
-                                : authority.allows(caller, action, Optional.empty()))
-                        .orElse(true);
-        if (!may) {
-            if (door.kind() == Door.Kind.NATIVE) {
-                forbid(context, "The 'get_endpoints' ACLs do not allow you to read '%s'.".formatted(door.path()));
-            } else {
-                // Of files Mesos says nothing at all.
-                forbidden(context, door.needs().equals(Optional.of(Action.ACCESS_MESOS_LOG)) ? "" : "403 Forbidden.");
-            }
-        } else if (door.kind() == Door.Kind.NATIVE) {
-            active(context, caller);
+    private static Optional<Realm> realm(Permission permission, boolean reads) {
+        return switch (permission) {
+            case PUBLIC, OWN_CREDENTIAL, MASTER -> Optional.empty();
+            case READ, METRICS, AGENT_METRICS, PLUGIN ->
+                Optional.of(reads ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE);
+            case WRITE, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS -> Optional.of(Realm.NATIVE_READWRITE);
+            case MESOS_READ, MESOS_READ_ENDPOINT, MESOS_LOGS -> Optional.of(Realm.READONLY);
+            case MESOS_WRITE, MESOS_WRITE_ENDPOINT -> Optional.of(Realm.READWRITE);
+            case MESOS_FRAMEWORK -> Optional.of(Realm.FRAMEWORKS);
+        };
+    }
+
+    private boolean rejects(RoutingContext context, Operation<?, ?> operation, Caller caller) {
+        var permission = operation.permission();
+        var path = operation.path();
+        boolean allowedByMesos = switch (permission) {
+            case MESOS_READ_ENDPOINT -> authority.reads(caller, path.replaceFirst("^/master", ""));
+            case MESOS_WRITE_ENDPOINT -> !caller.readOnly() && authority.reads(caller, path);
+            case MESOS_LOGS -> authority.allows(caller, Action.ACCESS_MESOS_LOG, Optional.empty());
+            default -> true;
+        };
+        // Mesos' other paths and those of plugins check this themselves, because their POST may be a read.
+        boolean changes = !reads(context)
+                && permission != Permission.PLUGIN
+                && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
+        if (!allowedByMesos) {
+            var body = permission == Permission.MESOS_LOGS ? "" : "403 Forbidden.";
+            context.response()
+                    .setStatusCode(403)
+                    .putHeader(HttpHeaders.CONTENT_TYPE, TEXT)
+                    .end(body);
+        } else if (permission == Permission.METRICS && !authority.reads(caller, path)) {
+            json(context, 403, "The 'get_endpoints' ACLs do not allow you to read '%s'.".formatted(path));
+        } else if (changes && caller.readOnly()) {
+            json(context, 403, "Your token is read-only. Request a token with write access.");
         } else {
-            let(context, caller); // what a call of Mesos' API changes stands in its body
+            return false;
         }
+        return true;
     }
 
-    /** With a token that only lets look nothing is changed. */
-    private void active(RoutingContext context, Caller caller) {
-        if (caller.readOnly() && !reads(context)) {
-            forbid(context, "Your token is read-only. Request a token with write access.");
-        } else {
-            let(context, caller);
-        }
+    /** Returns why the authenticated caller lacks the permission; empty if it has it. */
+    public Optional<String> denial(RoutingContext context, Permission permission) {
+        var caller = Caller.of(context);
+        return switch (permission) {
+            case AGENT_METRICS ->
+                unless(
+                        authority.sight(caller).equals(Sight.ALL) && authority.reads(caller, "/metrics"),
+                        "Agent metrics require access to /metrics and to all tasks. Use a token without roles.");
+            case MANAGE_PLUGINS ->
+                unless(
+                        authority.manages(caller, Optional.ofNullable(context.pathParam("pluginId"))),
+                        "'%s' is not authorized to manage plugins. Ask an administrator to update the master's ACLs."
+                                .formatted(caller.principal().orElse("anonymous")));
+            case MANAGE_MASTERS ->
+                unless(
+                        authority.manages(caller, Optional.empty()),
+                        "Changing the masters requires permission to manage all plugins.");
+            case MANAGE_BACKUPS ->
+                unless(
+                        authority.managesBackups(caller),
+                        "Backups and restores require an administrator, who may view everything and manage all plugins and tokens.");
+            // No default, so that a new permission does not compile until it is checked.
+            case PUBLIC, OWN_CREDENTIAL, MASTER, READ, WRITE, METRICS, PLUGIN -> Optional.empty();
+            case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
+                Optional.empty();
+        };
     }
 
-    private void let(RoutingContext context, Caller caller) {
-        caller.remember(context);
-        caller.token().ifPresent(token -> open.opened(token, context));
-        context.put(ADMITTED, true);
-        context.next();
+    private static Optional<String> unless(boolean allowed, String message) {
+        return allowed ? Optional.empty() : Optional.of(message);
     }
 
-    private interface Entrance {
-        void let(Caller caller);
-    }
-
-    private void enter(RoutingContext context, Realm realm, Entrance entrance) {
-        boolean asked = switch (realm) {
+    /** Responds and returns nothing if the caller is unknown. */
+    private Optional<Caller> identify(RoutingContext context, Realm realm) {
+        boolean required = switch (realm) {
             case READONLY, NATIVE_READONLY -> config.readonly();
             case READWRITE, NATIVE_READWRITE -> config.readwrite();
             case FRAMEWORKS -> config.frameworks();
         };
-        if (!asked) {
-            entrance.let(Caller.ANYBODY);
-            return;
+        if (!required) {
+            return Optional.of(Caller.ANYBODY);
         }
         var authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
         switch (METRICS.contains(context.normalizedPath())
                 ? proofs.ofScraper(authorization)
                 : proofs.of(authorization)) {
-            case Proofs.Found.Known known -> entrance.let(known.caller());
+            case Proofs.Found.Known known -> {
+                return Optional.of(known.caller());
+            }
             case Proofs.Found.Nobody nobody -> refuse(context, realm);
             case Proofs.Found.Unsettled unsettled -> {
-                context.response().setStatusCode(503).putHeader("retry-after", "1");
-                json(context, "This master is not the leader and cannot validate your token yet.");
+                context.response().putHeader("retry-after", "1");
+                json(context, 503, "This master is not the leader and cannot validate your token yet.");
             }
         }
+        return Optional.empty();
     }
 
     /** Whether somebody who came in where one only looks may change something as well. */
@@ -242,24 +194,14 @@ public final class Gate {
         } else {
             json(
                     context,
+                    401,
                     "Authentication required: the request has no valid token or credentials. Run 'moor token create NAME' on the master's host to get a token.");
         }
     }
 
-    private static void forbidden(RoutingContext context, String body) {
+    private static void json(RoutingContext context, int status, String sentence) {
         context.response()
-                .setStatusCode(403)
-                .putHeader(HttpHeaders.CONTENT_TYPE, TEXT)
-                .end(body);
-    }
-
-    private static void forbid(RoutingContext context, String sentence) {
-        context.response().setStatusCode(403);
-        json(context, sentence);
-    }
-
-    private static void json(RoutingContext context, String sentence) {
-        context.response()
+                .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .end(new JsonObject().put("message", sentence).encode() + "\n");
     }

@@ -38,13 +38,13 @@ public final class Tokens {
     }
 
     /** Nobody can guess one, and none has two. */
-    static String newId() {
+    public static String newId() {
         var bytes = new byte[ID_BYTES];
         new SecureRandom().nextBytes(bytes);
         return BASE64.encodeToString(bytes);
     }
 
-    String of(String id) {
+    public String of(String id) {
         return signed(ISSUED + "." + id);
     }
 

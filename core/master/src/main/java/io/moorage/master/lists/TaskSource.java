@@ -13,7 +13,7 @@ import io.moorage.engine.state.LiveTask;
 import io.moorage.link.WorkloadName;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.TaskStory;
-import io.moorage.master.plugins.PluginListing;
+import io.moorage.master.plugins.status.PluginListing;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
+import io.moorage.protocol.api.PeerApi;
 import io.moorage.trust.MasterTrust;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.Future;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public record PeerInfo(
         ClusterId clusterId, MasterAddress address, List<MasterAddress> members, Set<String> capabilities) {
-    public static final String PATH = Peers.PATH + "/cluster";
+    static final String PATH = PeerApi.GET_PEER.path();
 
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);

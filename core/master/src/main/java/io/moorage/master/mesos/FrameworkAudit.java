@@ -1,6 +1,6 @@
 package io.moorage.master.mesos;
 
-import io.moorage.master.http.AuditLog;
+import io.moorage.master.server.AuditLog;
 import io.moorage.wire.Message;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;

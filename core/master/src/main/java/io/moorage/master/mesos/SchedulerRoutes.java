@@ -9,13 +9,17 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.master.history.Chronicle;
-import io.moorage.master.http.AuditLog;
-import io.moorage.master.http.PendingTickets;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.secrets.InlineSecrets;
 import io.moorage.master.secrets.Secrets;
+import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.PendingTickets;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Permission;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.MessageSchema;
@@ -29,7 +33,6 @@ import io.moorage.wire.scheduler.Subscriptions.Said;
 import io.moorage.wire.scheduler.Verdict;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +41,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Mesos' scheduler API. A request is judged in Mesos' order: leader, method, types, body, call, stream. */
-public final class SchedulerRoutes {
+public final class SchedulerRoutes implements Feature {
     private static final MessageSchema CALL = Schema.mesosV1().message("scheduler.Call");
     /** What a framework says of itself is kept in the registry. */
     static final int DESCRIPTION_BYTES_MAX = 64 << 10;
@@ -76,10 +79,13 @@ public final class SchedulerRoutes {
         this.secrets = secrets;
     }
 
-    /** As all of Mesos' routes, with a prefix and without. */
-    public void mount(Router router) {
+    @Override
+    public void mount(Routes routes) {
         for (var prefix : List.of("", "/master")) {
-            router.route(prefix + "/api/v1/scheduler").handler(this::handle);
+            routes.add(
+                    Operation.external(Operation.ANY_METHOD, prefix + "/api/v1/scheduler", Permission.MESOS_FRAMEWORK)
+                            .returns(),
+                    this::handle);
         }
     }
 

@@ -6,8 +6,7 @@ import io.moorage.registry.RegistryConfig.Member;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.PeerRole;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.vertx.core.http.HttpServerRequest;
 import java.security.cert.CertificateException;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +18,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** The current masters of the cluster. Thread-safe; no method blocks. */
 public final class Peers {
-    /** The prefix of routes that only masters may call. */
-    public static final String PATH = "/moorage/v1/peer";
 
     /** The registry name of a single master, whose registry listens on a private loopback port. */
     public static final String SINGLE = "master";
@@ -104,20 +101,18 @@ public final class Peers {
         return MasterClientOptions.of(trust);
     }
 
-    /** A route handler that requires a master's certificate if the cluster has a secret. */
-    public void requireMaster(RoutingContext context) {
+    /** Whether the request has a master's certificate. True for every request if the cluster has no secret. */
+    public boolean isMaster(HttpServerRequest request) {
         try {
             if (trust.isPresent()) {
                 trust.get()
                         .trusting(PeerRole.MASTER)
-                        .verify(context.request().sslSession().getPeerCertificates());
+                        .verify(request.sslSession().getPeerCertificates());
             }
+            return true;
         } catch (CertificateException | SSLPeerUnverifiedException e) {
-            context.response().setStatusCode(403);
-            context.json(new JsonObject().put("message", "Only masters of this cluster may use this path."));
-            return;
+            return false;
         }
-        context.next();
     }
 
     private Optional<GroupView> joined() {

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.hosting.process.SupervisedProcess;
+import io.moorage.master.server.BoundedLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

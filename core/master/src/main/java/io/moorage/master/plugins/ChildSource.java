@@ -6,6 +6,8 @@ import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.UnpackedZips;
 import io.moorage.hosting.process.SupervisedProcess;
+import io.moorage.master.plugins.status.AwaitedException;
+import io.moorage.master.plugins.status.PluginSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -5,6 +5,7 @@ import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.link.FromHost;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
+import io.moorage.master.plugins.status.PluginState;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import io.moorage.engine.state.WantedPlugin;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
+import io.moorage.master.plugins.status.PluginSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** What is decided of plugins, as long as this master leads; nothing while it does not. Told by the loop, read by anyone. */
-final class LedPlugins {
-    static final Epoch NO_EPOCH = new Epoch(new ClusterId("none"), 0);
+public final class LedPlugins {
+    public static final Epoch NO_EPOCH = new Epoch(new ClusterId("none"), 0);
 
     private final MasterLoop loop;
     private final Map<PluginId, Map<String, String>> configured;

@@ -6,6 +6,8 @@ import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SettingChanges;
+import io.moorage.master.plugins.status.PluginActionException;
+import io.moorage.master.plugins.status.PluginStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

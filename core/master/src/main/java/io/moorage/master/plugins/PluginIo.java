@@ -7,6 +7,8 @@ import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.RequestId;
+import io.moorage.master.plugins.runtime.PluginWork;
+import io.moorage.master.plugins.runtime.ResponseStream;
 import io.moorage.master.usage.UsageTable;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.hosting.PluginRefusedException;
+import io.moorage.master.plugins.runtime.PathPrefixes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

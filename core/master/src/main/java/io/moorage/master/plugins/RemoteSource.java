@@ -2,6 +2,8 @@ package io.moorage.master.plugins;
 
 import io.moorage.api.PluginId;
 import io.moorage.hosting.link.FromHost;
+import io.moorage.master.plugins.status.AwaitedException;
+import io.moorage.master.plugins.status.PluginSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

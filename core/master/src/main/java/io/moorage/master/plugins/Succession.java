@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.hosting.PluginRefusedException;
+import io.moorage.master.plugins.status.PluginSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

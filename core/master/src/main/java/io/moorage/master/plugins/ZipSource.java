@@ -6,6 +6,7 @@ import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.UnpackedZips;
+import io.moorage.master.plugins.status.PluginSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;

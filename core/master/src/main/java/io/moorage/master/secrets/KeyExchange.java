@@ -5,6 +5,8 @@ import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.PeerApi;
 import io.moorage.trust.Keyring;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -15,7 +17,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeyExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
-    private static final String PATH = Peers.PATH + "/keys";
+    private static final String PATH = PeerApi.LIST_PEER_KEYS.path();
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int BODY_BYTES_MAX = 1024;
 
@@ -49,11 +50,11 @@ public final class KeyExchange {
         client = vertx.createHttpClient(peers.clientOptions());
     }
 
-    /** Mounts the routes, which must follow the guard of {@link Peers#PATH}. */
-    public void mount(Router router) {
-        router.get(PATH).handler(context -> context.json(new JsonArray(keys.ids())));
-        router.put(PATH)
-                .handler(context -> BoundedBody.read(
+    public void mount(Routes routes) {
+        routes.add(PeerApi.LIST_PEER_KEYS, context -> context.json(new JsonArray(keys.ids())));
+        routes.add(
+                PeerApi.IMPORT_PEER_KEY,
+                context -> BoundedBody.read(
                         vertx,
                         context.request(),
                         BODY_BYTES_MAX,

@@ -2,8 +2,8 @@ package io.moorage.master.lists;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.master.plugins.PluginState;
-import io.moorage.master.plugins.PluginStatus;
+import io.moorage.master.plugins.status.PluginState;
+import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.workload.json.JsonText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

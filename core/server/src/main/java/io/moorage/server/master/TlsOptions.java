@@ -1,7 +1,7 @@
 package io.moorage.server.master;
 
 import io.moorage.cli.client.FailedException;
-import io.moorage.master.http.HttpsConfig;
+import io.moorage.master.server.HttpsConfig;
 import io.moorage.trust.CertificateFiles;
 import java.nio.file.Path;
 import java.util.Optional;

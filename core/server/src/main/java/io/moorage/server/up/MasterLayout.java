@@ -4,7 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.text.Words;
-import io.moorage.master.http.HttpConfig;
+import io.moorage.master.server.HttpConfig;
 import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package io.moorage.benchmarks.servers;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.master.http.HttpConfig;
-import io.moorage.master.http.HttpEndpoint;
+import io.moorage.master.server.HttpConfig;
+import io.moorage.master.server.HttpEndpoint;
 import io.moorage.trust.Authority;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;

@@ -3,6 +3,9 @@ package io.moorage.master.usage.history;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.PeerApi;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,7 +15,6 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.util.Comparator;
@@ -25,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves blocks to the other masters and downloads those that this master lacks. */
-final class BlockExchange {
+final class BlockExchange implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
-    private static final String PATH = Peers.PATH + "/usage";
+    private static final String PATH = PeerApi.GET_PEER_USAGE.path();
     private static final int SILENCE_MILLIS = 2_000;
     private static final int TRANSFER_SECONDS_MAX = 30;
 
@@ -44,8 +46,9 @@ final class BlockExchange {
                 vertx, peers.clientOptions().setIdleTimeout(TRANSFER_SECONDS_MAX), new PoolOptions());
     }
 
-    void mount(Router router) {
-        router.get(PATH).handler(this::serve);
+    @Override
+    public void mount(Routes routes) {
+        routes.add(PeerApi.GET_PEER_USAGE, this::serve);
     }
 
     private void serve(RoutingContext request) {

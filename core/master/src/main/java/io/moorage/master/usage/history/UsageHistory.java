@@ -1,8 +1,8 @@
 package io.moorage.master.usage.history;
 
 import io.moorage.master.peers.Peers;
+import io.moorage.master.server.Feature;
 import io.vertx.core.Vertx;
-import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -41,16 +41,16 @@ public final class UsageHistory implements AutoCloseable {
         return recorder;
     }
 
-    /** Starts the threads and mounts the route for other masters, which must follow the guard of such routes. */
-    public void start(Vertx vertx, Peers peers, Router router) throws IOException {
+    /** Opens the store, starts the threads and returns the route for other masters. */
+    public Feature start(Vertx vertx, Peers peers) throws IOException {
         store.open();
         var exchange = new BlockExchange(vertx, peers, store);
-        exchange.mount(router);
         repeat("write", WRITE_OFFSET_MILLIS, () -> {
             flush();
             store.compact(clock.millis());
         });
         repeat("copy", COPY_OFFSET_MILLIS, () -> exchange.download(clock.millis()));
+        return exchange;
     }
 
     @Override

@@ -1,0 +1,433 @@
+package io.moorage.master;
+
+import io.moorage.api.Epoch;
+import io.moorage.endpoints.ProcessLog;
+import io.moorage.endpoints.SteadyClock;
+import io.moorage.engine.allocation.DrfAllocator;
+import io.moorage.engine.command.CapabilityGate;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.explain.Explanation;
+import io.moorage.engine.offer.Allocators;
+import io.moorage.engine.state.Decided;
+import io.moorage.engine.turn.DecidedImage;
+import io.moorage.engine.turn.Released;
+import io.moorage.master.agents.AgentFeature;
+import io.moorage.master.agents.ReachabilityLog;
+import io.moorage.master.backup.BackupRoutes;
+import io.moorage.master.console.ConsoleRoutes;
+import io.moorage.master.discovery.DiscoveryRoute;
+import io.moorage.master.events.EventRoutes;
+import io.moorage.master.exec.ExecRoutes;
+import io.moorage.master.explain.ExplainRoutes;
+import io.moorage.master.files.FileRoutes;
+import io.moorage.master.frameworks.FrameworkRoutes;
+import io.moorage.master.history.Chronicle;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Gate;
+import io.moorage.master.identity.Visible;
+import io.moorage.master.lists.ListRoutes;
+import io.moorage.master.lists.Lists;
+import io.moorage.master.lists.WorkloadIndex;
+import io.moorage.master.loop.CborChangeCodec;
+import io.moorage.master.loop.KnownTurns;
+import io.moorage.master.loop.LoopOutlet;
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.loop.StandbyWarmUp;
+import io.moorage.master.maintenance.MaintenanceRoutes;
+import io.moorage.master.membership.ListenAddress;
+import io.moorage.master.membership.Membership;
+import io.moorage.master.membership.MembershipRoutes;
+import io.moorage.master.mesos.FrameworkStreams;
+import io.moorage.master.mesos.operator.MesosFeature;
+import io.moorage.master.mesos.operator.OperatorStreams;
+import io.moorage.master.mesos.operator.ThisMaster;
+import io.moorage.master.metrics.MetricsRoutes;
+import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.plugins.allocator.AllocatorHost;
+import io.moorage.master.plugins.http.PendingResponses;
+import io.moorage.master.plugins.http.PluginFeature;
+import io.moorage.master.plugins.replication.PluginReplication;
+import io.moorage.master.roles.RoleRoutes;
+import io.moorage.master.secrets.KeyExchange;
+import io.moorage.master.secrets.SecretRoutes;
+import io.moorage.master.secrets.Secrets;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.HttpEndpoint;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.PendingTickets;
+import io.moorage.master.server.RouterBuilder;
+import io.moorage.master.server.Standby;
+import io.moorage.master.state.StateRoute;
+import io.moorage.master.status.Readiness;
+import io.moorage.master.status.StatusRoutes;
+import io.moorage.master.tokens.AccessRoute;
+import io.moorage.master.tokens.TokenIssuer;
+import io.moorage.master.tokens.TokenRoutes;
+import io.moorage.master.usage.history.UsageHistory;
+import io.moorage.master.usage.report.UsageReportRoutes;
+import io.moorage.master.usage.report.UsageReports;
+import io.moorage.master.volumes.ReservationRoutes;
+import io.moorage.master.volumes.VolumeIndex;
+import io.moorage.master.volumes.VolumeRoutes;
+import io.moorage.protocol.Operation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the loop and the features of a master in the order of their dependencies, and passes them the loop's output. */
+final class MasterFeatures implements LoopOutlet {
+    private static final Logger LOG = LoggerFactory.getLogger(Master.class);
+    private static final long TOKEN_CHECK_MILLIS = 1_000;
+
+    /** Late enough not to slow down the start. */
+    private static final long WARM_UP_MILLIS = 5_000;
+
+    private final MasterConfig config;
+    private final MasterResources resources;
+    private final Consumer<String> onFailure;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final DecidedImage image;
+    private final Membership membership;
+    private final MasterContext context;
+    private final Optional<AllocatorHost> allocator;
+    private final FrameworkStreams streams;
+    private final OperatorStreams operators;
+    private final Chronicle chronicle;
+    private final StateReplication replication;
+    private final Secrets secrets;
+    private final AgentFeature agents;
+    private final PluginFeature plugins;
+    private final UsageHistory usage;
+    private final UsageReports usageReports;
+    private final Readiness readiness;
+    private volatile int port;
+    private volatile Instant elected = Instant.EPOCH;
+
+    /** Starts no thread. {@code onFailure} receives the reason when the loop cannot go on. */
+    MasterFeatures(MasterConfig config, MasterResources resources, Consumer<String> onFailure) {
+        this.config = config;
+        this.resources = resources;
+        this.onFailure = onFailure;
+        var vertx = resources.vertx();
+        var data = resources.data();
+        var limits = config.limits();
+        var clock = Clock.systemUTC();
+        var codec = new KnownTurns(new CborChangeCodec());
+        image = new DecidedImage(codec);
+        membership = new Membership(resources.registry(), this::configuredAddress, resources.trust());
+        var peers = membership.peers();
+        var loop = new MasterLoop(
+                resources.registry(),
+                image,
+                codec,
+                limits.engine().enforcing(config.identity().launchPolicy()),
+                CapabilityGate.among(membership::commonCapabilities),
+                this::allocators,
+                new SteadyClock(clock),
+                this);
+        allocator = resources.allocator().map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
+        streams = new FrameworkStreams(loop);
+        operators = new OperatorStreams(loop);
+        chronicle = new Chronicle(operators::tell);
+        var authority = new Authority(config.identity(), loop, chronicle::role);
+        context = new MasterContext(
+                vertx,
+                loop,
+                peers,
+                new Gate(config.identity(), resources.tokens(), authority, loop, clock),
+                new Visible(loop, authority),
+                new PendingTickets(vertx, loop, authority, limits.commitTimeout()),
+                resources.audit(),
+                version());
+        replication = new StateReplication(vertx, config, data, loop, peers, chronicle);
+        var keys = resources.keys();
+        secrets = Secrets.start(
+                vertx, loop, keys, new KeyExchange(vertx, peers, keys, image::decided), resources.secretStores());
+        agents = new AgentFeature(context, limits.agentLinks(), resources.trust(), secrets.resolver());
+        plugins = new PluginFeature(
+                context,
+                config.pluginHost(data),
+                data.pluginLogs(),
+                new PendingResponses(vertx, limits.answerTimeout(), limits.commitTimeout()),
+                replication.changes(),
+                resources.trust().map(shared -> new PluginReplication(vertx, peers, data.plugins(), this::committed)),
+                this::checkReady);
+        usage = new UsageHistory(data.usage(), clock);
+        usageReports = new UsageReports(usage.store());
+        agents.links().usage().observe(usage.recorder()::reported);
+        readiness = new Readiness(loop, plugins.host(), agents.links(), config.needsAgent(), this::otherLeader);
+    }
+
+    /** Replays the registry. Blocks, and may run beside {@link #listen}. */
+    void replay() throws IOException {
+        resources.registry().start(image, context.loop().registryListener());
+    }
+
+    /** Starts the plugins, the loop and the HTTP server, and returns the operations that it serves. */
+    List<Operation<?, ?>> listen(ProcessLog log) throws IOException {
+        var vertx = context.vertx();
+        var http = config.http();
+        var trust = resources.trust();
+        loadPlugins();
+        allocator.ifPresent(AllocatorHost::start);
+        context.loop().start();
+        vertx.setPeriodic(TOKEN_CHECK_MILLIS, timer -> context.gate().endExpired());
+        trust.ifPresent(shared -> secrets.startReencryption(vertx, context.loop()));
+
+        var standby = new Standby(vertx, () -> context.loop().published().leads(), this::otherLeader, trust);
+        var router = new RouterBuilder(context, standby, features(log));
+        port = HttpEndpoint.open(vertx, http, router.build(http), trust).port();
+        streams.listening(http.hostname(), InetAddress.getByName(http.localHost()), port);
+        plugins.links()
+                .listening(
+                        "%s:%d".formatted(http.localHost(), port),
+                        trust.isPresent() ? resources.data().writeAuthority(trust.get()) : "");
+        replication.start(ready);
+        vertx.setPeriodic(WARM_UP_MILLIS, this::warmUpIfStandby);
+        return router.operations();
+    }
+
+    /** Everything that serves HTTP. Mesos' scheduler API comes first, because it has the most requests. */
+    private List<Feature> features(ProcessLog log) throws IOException {
+        var vertx = context.vertx();
+        var loop = context.loop();
+        var visible = context.visible();
+        var authority = context.authority();
+        var tickets = context.tickets();
+        var links = agents.links();
+        var excluded = config.limits().engine().allocation().fairShareExcluded();
+        var workloads = new WorkloadIndex(vertx, plugins.host(), authority, plugins.responses()::ask);
+        var volumes = new VolumeIndex(vertx, loop, plugins.host(), plugins.responses()::ask);
+        volumes.start();
+        var sources = new Lists.Sources(
+                () -> loop.published().state(),
+                chronicle,
+                replication.changes(),
+                workloads,
+                plugins.host(),
+                membership::json,
+                authority,
+                excluded);
+        return List.of(
+                new MesosFeature(context, describe(log), chronicle, streams, operators, secrets, log),
+                agents,
+                plugins,
+                replication,
+                usage.start(vertx, context.peers()),
+                new StatusRoutes(readiness, context.version()),
+                new ConsoleRoutes(context.version()),
+                new StateRoute(loop::readable, excluded),
+                new EventRoutes(context, replication.events(), replication.grid()),
+                new FrameworkRoutes(),
+                new RoleRoutes(),
+                new MaintenanceRoutes(vertx, visible, tickets),
+                new ReservationRoutes(vertx, visible, tickets),
+                new VolumeRoutes(context, volumes),
+                new SecretRoutes(secrets, loop, authority, tickets),
+                new TokenRoutes(vertx, loop, new TokenIssuer(resources.tokens(), Clock.systemUTC()), visible, tickets),
+                new AccessRoute(loop, authority, context.gate()),
+                new MembershipRoutes(membership, loop, secrets.exchange()),
+                new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
+                new UsageReportRoutes(context, links.usage(), usage.store(), usageReports),
+                new ExplainRoutes(context),
+                new ExecRoutes(context, links),
+                new FileRoutes(vertx, loop, links.files(), authority),
+                new ListRoutes(new Lists(vertx, sources)),
+                new DiscoveryRoute(visible, context.peers(), config.http().hostname()),
+                new MetricsRoutes(
+                        context,
+                        plugins,
+                        workloads,
+                        links.files(),
+                        replication.grid(),
+                        replication.events(),
+                        chronicle,
+                        config.dataDir()));
+    }
+
+    private void loadPlugins() throws IOException {
+        var host = plugins.host();
+        host.amongMastersWith(membership::commonCapabilities);
+        host.readUsageFrom(agents.links().usage());
+        allocator.ifPresent(host::allocates);
+        config.plugins().schedulers().forEach(host::register);
+        host.reachedAt(config.http().hostname(), () -> port == 0 ? config.http().port() : port);
+        host.describeMaster(
+                resources.scheme(), config.limits().engine().allocation().domain());
+        host.load();
+    }
+
+    /** Starts to watch the other masters, once the registry is replayed and the server listens. */
+    void join() throws IOException {
+        membership.start(
+                context.vertx(),
+                new ListenAddress(config.http().host(), config.http().shown().hostname(), port));
+    }
+
+    /** Stops everything but the resources. */
+    void close() {
+        context.loop().close();
+        usage.recorder().ended();
+        membership.handOver();
+        usage.close();
+        plugins.host().close();
+        allocator.ifPresent(AllocatorHost::close);
+        replication.grid().close();
+    }
+
+    MasterContext context() {
+        return context;
+    }
+
+    UsageReports usageReports() {
+        return usageReports;
+    }
+
+    CompletableFuture<Void> ready() {
+        return ready;
+    }
+
+    int port() {
+        return port;
+    }
+
+    @Override
+    public void began(Epoch epoch) {
+        elected = Instant.now();
+        replication.began(epoch, resources.registry().status().appliedIndex());
+        agents.links().began(epoch);
+        plugins.host().began(epoch, image.decided());
+    }
+
+    @Override
+    public void perform(Effect effect) {
+        switch (effect) {
+            case Effect.SendToAgent e -> agents.links().send(e.session(), e.message());
+            case Effect.BindAgentLink e -> agents.links().bind(e.session(), e.agentId());
+            case Effect.CloseAgentLink e -> agents.links().close(e.session(), e.sentence());
+            case Effect.SendToFramework e -> {
+                plugins.host().tell(e.frameworkId(), e.incarnation(), e.event());
+                streams.tell(e.frameworkId(), e.incarnation(), e::event);
+            }
+            case Effect.SendOffers e -> {
+                plugins.host().tell(e.frameworkId(), e.incarnation(), e.offers());
+                streams.tell(e.frameworkId(), e.incarnation(), e.offers()::render);
+            }
+            case Effect.SetTimer e -> plugins.host().setTimer(e.pluginId(), e.incarnation(), e.name(), e.at());
+            case Effect.CancelTimer e -> plugins.host().cancelTimer(e.pluginId(), e.incarnation(), e.name());
+            case Effect.PluginIo e -> plugins.host().perform(e.pluginId(), e.incarnation(), e.call());
+            case Effect.SendResponse e -> plugins.responses().answered(e.requestId(), e.response());
+            case Effect.Confirm e -> context.tickets().confirmed(e.ticket());
+            case Effect.Refuse e -> context.tickets().refused(e.ticket(), e.code(), e.sentence());
+            case Effect.Explain e -> explain(e);
+            case Effect.Note e -> LOG.info("{}", e.sentence());
+            case Effect.PlanJudged e -> allocator.ifPresent(host -> host.judged(e));
+            case Effect.OperationJudged e -> {} // the chronicle counts it
+        }
+    }
+
+    /** The first response counts: the allocator's, or one without its reasons if it takes too long. */
+    private void explain(Effect.Explain answer) {
+        Consumer<Explanation> respond = explanation -> new ExplainRoutes(context).respond(answer.ticket(), explanation);
+        if (allocator.isEmpty() || answer.left().isEmpty()) {
+            respond.accept(answer.explanation());
+            return;
+        }
+        context.vertx()
+                .setTimer(AllocatorHost.REASONS_TIMEOUT.toMillis(), timer -> respond.accept(answer.explanation()));
+        allocator.get().explain(answer.explanation(), answer.left().get(), respond);
+    }
+
+    @Override
+    public void released(Epoch epoch, Released released) {
+        ReachabilityLog.log(released.turn());
+        replication.released(epoch, released);
+        plugins.host().released(context.loop().published());
+        usage.recorder().released(released.turn());
+        checkReady();
+    }
+
+    @Override
+    public void ended(Epoch epoch, String reason) {
+        agents.links().ended();
+        plugins.host().ended();
+        streams.ended();
+        operators.ended();
+        plugins.responses().ended();
+        context.tickets().ended();
+        usage.recorder().ended();
+    }
+
+    @Override
+    public void failed(String sentence, Throwable cause) {
+        onFailure.accept(sentence);
+    }
+
+    private Allocators allocators(Epoch epoch) {
+        return new Allocators(new DrfAllocator(), allocator.map(host -> host.in(epoch)));
+    }
+
+    private void checkReady() {
+        if (!ready.isDone()
+                && context.loop().published().leads()
+                && readiness.missing().isEmpty()) {
+            ready.complete(null);
+        }
+    }
+
+    private void warmUpIfStandby(long timer) {
+        if (otherLeader().isPresent() && context.vertx().cancelTimer(timer)) {
+            plugins.host().warmUp();
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("warm-up")
+                    .start(() -> StandbyWarmUp.run(config.limits().engine(), Instant.now()));
+        }
+    }
+
+    /** As {@code HOST:PORT}. */
+    private Optional<String> otherLeader() {
+        return context.peers().otherLeader().map(MasterAddress::toString);
+    }
+
+    private MasterAddress configuredAddress() {
+        return config.group()
+                .map(MasterGroup::own)
+                .orElseGet(() -> new MasterAddress(config.http().localHost(), port));
+    }
+
+    /** As Mesos' operators know a master. */
+    private ThisMaster describe(ProcessLog log) throws IOException {
+        var host = config.http().localHost();
+        var flags = config.mesosFlags();
+        log.file()
+                .ifPresent(file -> flags.put("log_dir", file.resolveSibling("").toString()));
+        return new ThisMaster(
+                config.http().hostname(),
+                config.http().shown().cluster(),
+                InetAddress.getByName(host),
+                this::port,
+                Instant.now(),
+                () -> elected,
+                flags,
+                context.loop().statistics(),
+                context.loop()::depth,
+                operators::size);
+    }
+
+    private static String version() {
+        var version = Master.class.getPackage().getImplementationVersion();
+        return version == null ? "0.3.0-SNAPSHOT" : version;
+    }
+
+    private Optional<Decided> committed() {
+        return resources.registry().caughtUp() ? Optional.of(image.decided()) : Optional.empty();
+    }
+}

@@ -1,0 +1,100 @@
+package io.moorage.master;
+
+import io.moorage.engine.registry.Registry;
+import io.moorage.master.identity.Tokens;
+import io.moorage.master.plugins.allocator.AllocatorZip;
+import io.moorage.master.secrets.ExternalStores;
+import io.moorage.master.server.AuditLog;
+import io.moorage.trust.Keyring;
+import io.moorage.trust.MasterTrust;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The files, keys, registry and threads that a master opens before it creates its features. */
+record MasterResources(
+        DataDirectory data,
+        Optional<MasterTrust> trust,
+        Tokens tokens,
+        Keyring keys,
+        Optional<AllocatorZip> allocator,
+        ExternalStores secretStores,
+        Registry registry,
+        int registryPort,
+        Vertx vertx,
+        AuditLog audit) {
+    private static final Logger LOG = LoggerFactory.getLogger(Master.class);
+    private static final long CLOSE_SECONDS = 5;
+
+    static MasterResources open(MasterConfig config, Optional<MasterTrust> trust, Master.RegistryMaker registryMaker)
+            throws IOException {
+        var data = DataDirectory.open(config.dataDir());
+        var stores = new ExternalStores();
+        var vertx = Vertx.vertx(new VertxOptions()
+                .setFileSystemOptions(
+                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+        try {
+            var allocator = allocator(config, data);
+            var tokens = new Tokens(data.secret(config.identity().secret()));
+            var keys = data.keyring(config.identity().secret());
+            stores.load(data.secretStores(), config.plugins().settings());
+            int registryPort = config.group().isPresent()
+                    ? config.group().get().own().member().port() // the others know it
+                    : data.holdPort(config.registryPort(), "registry").number();
+            var registry = registryMaker.make(data.registry(), registryPort);
+            var audit = new AuditLog(vertx, data.audit(), data.auditOfTasks(), Clock.systemUTC());
+            return new MasterResources(
+                    data, trust, tokens, keys, allocator, stores, registry, registryPort, vertx, audit);
+        } catch (IOException | RuntimeException e) {
+            vertx.close();
+            stores.close();
+            data.close();
+            throw e;
+        }
+    }
+
+    private static Optional<AllocatorZip> allocator(MasterConfig config, DataDirectory data) throws IOException {
+        return config.allocator().isEmpty()
+                ? Optional.empty()
+                : Optional.of(AllocatorZip.find(
+                        config.allocator().get(),
+                        data.plugins(),
+                        config.plugins().bundled(),
+                        config.plugins().trusted(),
+                        config.plugins().settings()));
+    }
+
+    String scheme() {
+        return trust.isPresent() ? "https" : "http";
+    }
+
+    void close() {
+        secretStores.close();
+        registry.close();
+        try {
+            vertx.close().toCompletionStage().toCompletableFuture().get(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("The HTTP server did not shut down cleanly.", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        try {
+            audit.close();
+        } catch (IOException e) {
+            LOG.warn("The audit log did not close cleanly.", e);
+        }
+        try {
+            data.close();
+        } catch (IOException e) {
+            LOG.warn("Cannot release the lock on the data directory; it will be held until this process exits.", e);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.moorage.master.agents;
+
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.Routes;
+import io.moorage.master.server.WebSockets;
+import io.moorage.protocol.api.AgentLinkApi;
+import io.vertx.ext.web.RoutingContext;
+import java.security.cert.CertificateException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts the connections of agents. */
+record AgentLinkRoutes(AgentLinks links, AgentEntrance entrance) implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentLinkRoutes.class);
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(AgentLinkApi.CONNECT_AGENT, this::connect);
+    }
+
+    private void connect(RoutingContext context) {
+        try {
+            var identity = entrance.enter(context.request());
+            WebSockets.accept(context, "agent", links.open(), socket -> links.accept(socket, identity));
+        } catch (CertificateException e) {
+            LOG.info(
+                    "Rejected the agent at {}: {}",
+                    context.request().remoteAddress().hostAddress(),
+                    e.getMessage());
+            Answers.message(context.response(), 403, String.valueOf(e.getMessage()));
+        }
+    }
+}

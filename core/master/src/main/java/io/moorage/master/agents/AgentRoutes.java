@@ -1,0 +1,172 @@
+package io.moorage.master.agents;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.DrainConfig;
+import io.moorage.api.Resources;
+import io.moorage.api.Value;
+import io.moorage.codec.ResourceJsonWriter;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.Sight;
+import io.moorage.engine.state.SightApplier;
+import io.moorage.master.identity.Visible;
+import io.moorage.master.lists.AgentRow;
+import io.moorage.master.lists.Viewer;
+import io.moorage.master.maintenance.MaintenanceRoutes;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.JsonBody;
+import io.moorage.master.server.PendingTickets;
+import io.moorage.master.server.Routes;
+import io.moorage.master.state.AgentPluginsJson;
+import io.moorage.master.state.StateJson;
+import io.moorage.protocol.api.AgentApi;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+
+/** The agents, and what operators decide of them. */
+final class AgentRoutes implements Feature {
+    private static final Duration DRAIN_DEADLINE = Duration.ofMinutes(5);
+
+    private final Vertx vertx;
+    private final Visible visible;
+    private final PendingTickets tickets;
+
+    AgentRoutes(Vertx vertx, Visible visible, PendingTickets tickets) {
+        this.vertx = vertx;
+        this.visible = visible;
+        this.tickets = tickets;
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(AgentApi.LIST_AGENTS, this::list);
+        routes.add(AgentApi.GET_AGENT, this::one);
+        routes.add(AgentApi.DRAIN_AGENT, this::drain);
+        routes.command(
+                AgentApi.DEACTIVATE_AGENT, (call, ticket) -> new Command.DeactivateAgent(ticket, id(call.context())));
+        routes.command(
+                AgentApi.REACTIVATE_AGENT, (call, ticket) -> new Command.ReactivateAgent(ticket, id(call.context())));
+        routes.command(
+                AgentApi.MARK_AGENT_GONE, (call, ticket) -> new Command.MarkAgentGone(ticket, id(call.context())));
+    }
+
+    private void drain(RoutingContext context) {
+        JsonBody.read(
+                vertx, context, Set.of(DrainJson.MAX_GRACE_PERIOD, DrainJson.MARK_GONE, DrainJson.DEADLINE), body -> {
+                    if (!(body.getValue(DrainJson.MARK_GONE, false) instanceof Boolean markGone)) {
+                        throw new IllegalArgumentException(
+                                "'%s' must be true or false.".formatted(DrainJson.MARK_GONE));
+                    }
+                    var config = new DrainConfig(seconds(body, DrainJson.MAX_GRACE_PERIOD), markGone);
+                    var deadline = seconds(body, DrainJson.DEADLINE).orElse(DRAIN_DEADLINE);
+                    if (deadline.isNegative()) {
+                        throw new IllegalArgumentException("'%s' must not be negative.".formatted(DrainJson.DEADLINE));
+                    }
+                    tickets.submit(context, ticket -> new Command.DrainAgent(ticket, id(context), config, deadline));
+                });
+    }
+
+    private static Optional<Duration> seconds(JsonObject body, String field) {
+        var given = body.getValue(field);
+        if (given == null) {
+            return Optional.empty();
+        }
+        if (given instanceof Number seconds && Math.abs(seconds.doubleValue()) <= Integer.MAX_VALUE) {
+            return Optional.of(Duration.ofMillis(Math.round(seconds.doubleValue() * 1000)));
+        }
+        throw new IllegalArgumentException("'%s' must be a number of seconds.".formatted(field));
+    }
+
+    private static AgentId id(RoutingContext context) {
+        return new AgentId(context.pathParam("agentId"));
+    }
+
+    private void list(RoutingContext context) {
+        var state = visible.to(context).state();
+        var agents = new JsonArray();
+        state.decided().agents().values().stream()
+                .sorted(Comparator.comparingInt(AdmittedAgent::slot))
+                .forEach(agent -> agents.add(json(state, agent, state.live().agent(agent), true)));
+        Answers.json(context, 200, new JsonObject().put("agents", agents));
+    }
+
+    private void one(RoutingContext context) {
+        var published = visible.unfiltered(context);
+        var state = published.state();
+        state.decided()
+                .agent(id(context))
+                .ifPresentOrElse(
+                        agent -> Answers.json(context, 200, details(state, agent, visible.sight(context))),
+                        () -> Answers.refuse(
+                                context,
+                                404,
+                                "Agent '%s' not found. Run 'moor agents' to list agents."
+                                        .formatted(id(context).value())));
+    }
+
+    /** Filters only this agent, because filtering the whole state for a tenant visits every task. */
+    private static JsonObject details(ClusterState state, AdmittedAgent agent, Sight sight) {
+        var live = state.live().agent(agent).map(known -> SightApplier.apply(state, known, sight));
+        var row = new AgentRow(new Viewer(state, sight), agent);
+        return json(state, agent, live, sight.maintenance())
+                .mergeIn(new JsonObject(row.toJson().toString()))
+                .put("executors", live.map(StateJson::executors).orElseGet(JsonArray::new))
+                .put("tasksWithVolumes", live.map(DrainJson::tasksWithVolumes).orElseGet(JsonArray::new));
+    }
+
+    private static JsonObject json(
+            ClusterState state, AdmittedAgent agent, Optional<LiveAgent> live, boolean withMaintenance) {
+        var json = new JsonObject()
+                .put("id", agent.id().value())
+                .put("hostname", agent.hostname())
+                .put("standing", agent.standing().name())
+                .put("since", agent.since().toString())
+                .put("connected", live.filter(known -> known.connected()).isPresent())
+                .put("tasks", live.map(known -> known.tasks().size()).orElse(0));
+        live.map(known -> known.info().resources())
+                .filter(has -> !has.special().isEmpty())
+                .ifPresent(has -> json.put("resourcesByKind", new JsonArray(ResourceJsonWriter.text(has))));
+        live.ifPresent(known ->
+                json.put("runtimes", StateJson.runtimes(known.info())).put("plugins", AgentPluginsJson.of(known)));
+        live.ifPresent(known -> json.put("customResources", customResources(known)));
+        agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
+        agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
+        live.filter(known -> withMaintenance)
+                .flatMap(known -> state.decided().maintenance().windowOf(known.info()))
+                .ifPresent(window -> json.put("maintenance", MaintenanceRoutes.json(window)));
+        state.whyNotOffered(agent.id()).ifPresent(why -> json.put("whyNotOffered", why));
+        return json;
+    }
+
+    private static JsonArray customResources(LiveAgent agent) {
+        var json = new JsonArray();
+        var used = agent.used().flattened().byName();
+        agent.info().resources().flattened().byName().forEach((name, total) -> {
+            if (!Resources.BUILT_IN.contains(name)) {
+                json.add(new JsonObject()
+                        .put("name", name)
+                        .put("total", count(total))
+                        .put("used", count(used.getOrDefault(name, new Value.Scalar(0)))));
+            }
+        });
+        return json;
+    }
+
+    private static double count(Value value) {
+        return switch (value) {
+            case Value.Scalar scalar -> scalar.units();
+            case Value.Ranges ranges -> (double) ranges.count();
+            case Value.Items items -> items.items().size();
+            case Value.Text text -> 0;
+        };
+    }
+}

@@ -1,0 +1,126 @@
+package io.moorage.master.agents;
+
+import io.moorage.endpoints.BoundedBody;
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.AgentLinkApi;
+import io.moorage.protocol.api.StatusApi;
+import io.moorage.trust.Certificates;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.security.cert.CertificateException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.BiFunction;
+
+/**
+ * Where agents get their certificates. Nobody has a principal yet who comes here: a join token or a certificate says who may. Only a master
+ * with a cluster secret has these routes.
+ */
+final class EnrolmentRoutes implements Feature {
+    private static final int BODY_BYTES_MAX = 8 * 1024;
+
+    private final Vertx vertx;
+    private final MasterLoop loop;
+    private final AgentEntrance entrance;
+    private final Enrolment enrolment;
+    private final InstantSource clock;
+
+    EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enrolment enrolment, InstantSource clock) {
+        this.vertx = vertx;
+        this.loop = loop;
+        this.entrance = entrance;
+        this.enrolment = enrolment;
+        this.clock = clock;
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(StatusApi.GET_AUTHORITY, this::authority);
+        routes.add(AgentLinkApi.JOIN_CLUSTER, this::join);
+        routes.add(AgentLinkApi.RENEW_CERTIFICATE, this::renew);
+    }
+
+    private void authority(RoutingContext context) {
+        context.response()
+                .putHeader("content-type", "application/x-pem-file")
+                .end(Certificates.pem(enrolment.authority()));
+    }
+
+    private void join(RoutingContext context) {
+        answer(
+                context,
+                (body, now) -> enrolment.join(
+                        text(body, "token"),
+                        text(body, "publicKey"),
+                        address(context),
+                        loop.published().state().decided(),
+                        now));
+    }
+
+    private static String address(RoutingContext context) {
+        return context.request().remoteAddress().hostAddress().replaceFirst("%.*", "");
+    }
+
+    private void renew(RoutingContext context) {
+        String name;
+        try {
+            name = entrance.enter(context.request()).orElseThrow();
+        } catch (CertificateException refused) {
+            Answers.refuse(context, 403, String.valueOf(refused.getMessage()));
+            return;
+        }
+        AuditLog.asked(context, new JsonObject().put("certificate", name));
+        answer(
+                context,
+                (body, now) -> enrolment.renew(
+                        name,
+                        text(body, "publicKey"),
+                        address(context),
+                        loop.published().state().decided(),
+                        now));
+    }
+
+    /** The body is not for the audit log: a token may be good for more than one. */
+    private void answer(RoutingContext context, BiFunction<JsonObject, Instant, Enrolment.Answer> question) {
+        if (!loop.published().leads()) {
+            Answers.later(context, "This master is not the leader.");
+            return;
+        }
+        BoundedBody.read(
+                vertx,
+                context.request(),
+                BODY_BYTES_MAX,
+                bytes -> vertx.executeBlocking(() -> question.apply(new JsonObject(bytes), clock.instant()), false)
+                        .onSuccess(answer -> answer.certificate()
+                                .ifPresentOrElse(
+                                        certificate -> Answers.json(
+                                                context,
+                                                200,
+                                                new JsonObject()
+                                                        .put("certificate", Certificates.pem(certificate))
+                                                        .put("authority", Certificates.pem(enrolment.authority()))),
+                                        () -> Answers.refuse(context, 403, answer.problem())))
+                        .onFailure(error -> {
+                            if (error instanceof DecodeException || error instanceof ClassCastException) {
+                                Answers.refuse(
+                                        context, 400, "The request body must be a JSON object with string values.");
+                            } else {
+                                context.fail(error);
+                            }
+                        }));
+    }
+
+    private static String text(JsonObject body, String field) {
+        var text = body.getString(field);
+        if (text == null) {
+            throw new IllegalArgumentException("The request body is missing '%s'.".formatted(field));
+        }
+        return text;
+    }
+}

@@ -1,0 +1,165 @@
+package io.moorage.master.exec;
+
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskKey;
+import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.link.ExecFrame;
+import io.moorage.link.ToAgent;
+import io.moorage.master.agents.AgentLinks;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.ExecPolicy;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.JsonBody;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.AgentLinkApi;
+import io.moorage.protocol.api.TaskApi;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The routes of exec sessions. A POST is authorized and audited, and yields the ticket for a WebSocket. */
+public final class ExecRoutes implements Feature {
+    private static final int BODY_BYTES_MAX = 128 * 1024;
+    private static final Set<String> AGENT_FIELDS =
+            Set.of("call", "containerId", "frameworkId", "taskId", "role", "user", "command");
+
+    private final MasterContext master;
+    private final AgentLinks agents;
+    private final ExecRelays relays;
+
+    public ExecRoutes(MasterContext master, AgentLinks agents) {
+        this.master = master;
+        this.agents = agents;
+        relays = new ExecRelays(master.vertx());
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(
+                TaskApi.OPEN_EXEC,
+                context -> JsonBody.read(
+                        master.vertx(), context, BODY_BYTES_MAX, ExecBody.FIELDS, body -> open(context, body)));
+        routes.add(
+                AgentLinkApi.AUTHORIZE_CONTAINER_CALL,
+                context -> JsonBody.read(
+                        master.vertx(),
+                        context,
+                        BODY_BYTES_MAX,
+                        AGENT_FIELDS,
+                        body -> authorizeForAgent(context, body)));
+        routes.add(TaskApi.ATTACH_EXEC, context -> {
+            if (!relays.redeem(context.request())) {
+                Answers.refuse(context, 403, "The exec ticket is unknown, expired or already used.");
+            }
+        });
+    }
+
+    private void open(RoutingContext context, JsonObject body) {
+        var audited = body.copy();
+        if (audited.remove("env") != null && body.getValue("env") instanceof JsonObject variables) {
+            audited.put("env", List.copyOf(variables.fieldNames())); // The values may be secrets.
+        }
+        AuditLog.asked(context, audited);
+        var request = ExecBody.read(body);
+        var key =
+                new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
+        var published = master.loop().published();
+        var state = published.state();
+        var agent = state.live()
+                .framework(key.frameworkId())
+                .map(framework -> framework.tasks().get(key.taskId()))
+                .flatMap(id -> state.decided().agent(id))
+                .flatMap(admitted -> state.live().agent(admitted));
+        var task = agent.map(live -> live.tasks().get(key))
+                .filter(live -> !live.latest().terminal());
+        if (task.isEmpty() && !published.knowsAllTasks()) {
+            Answers.later(context, "The master is starting, or agents are still reconnecting.");
+        } else if (task.isEmpty()) {
+            Answers.refuse(
+                    context,
+                    404,
+                    "Task '%s' is not running.".formatted(key.taskId().value()));
+        } else if (authorize(
+                context, key, Optional.of(task.get().role()), user(task.get().info()))) {
+            reserve(context, agent.orElseThrow(), key, request);
+        }
+    }
+
+    private static String user(TaskInfo task) {
+        return task.executor()
+                .filter(ExecutorInfo::custom)
+                .map(ExecutorInfo::command)
+                .orElse(task.command())
+                .user()
+                .orElse("");
+    }
+
+    private void reserve(RoutingContext context, LiveAgent agent, TaskKey task, ExecRequest request) {
+        var agentId = agent.id();
+        if (!agent.info().capabilities().contains("exec")) {
+            Answers.refuse(
+                    context,
+                    409,
+                    "Agent '%s' lacks the capability 'exec'. Upgrade the agent.".formatted(agentId.value()));
+            return;
+        }
+        var caller = Caller.of(context);
+        relays.open(
+                        ticket -> agents.sendIfConnected(agentId, new ToAgent.OpenExec(ticket, task, request)),
+                        () -> master.loop().published().leads() && master.gate().stillValid(caller))
+                .ifPresentOrElse(
+                        ticket -> Answers.json(
+                                context, 201, new JsonObject().put("path", ExecFrame.PATH + "?ticket=" + ticket)),
+                        () -> Answers.later(
+                                context, "Too many exec sessions (limit %d).".formatted(ExecRelays.SESSIONS_MAX)));
+    }
+
+    /** An agent asks with the credentials of a client of its own API. */
+    private void authorizeForAgent(RoutingContext context, JsonObject body) {
+        Function<String, Optional<String>> field = name -> Optional.ofNullable(body.getString(name));
+        if (!master.loop().published().leads()) {
+            Answers.later(context, "This master is not the leader.");
+        } else if (authorize(
+                context,
+                new TaskKey(
+                        new FrameworkId(field.apply("frameworkId").orElse("")),
+                        new TaskId(field.apply("taskId").orElse(""))),
+                field.apply("role").map(Role::new),
+                field.apply("user").orElse(""))) {
+            Answers.json(context, 200, new JsonObject());
+        }
+    }
+
+    private boolean authorize(RoutingContext context, TaskKey task, Optional<Role> role, String user) {
+        var caller = Caller.of(context);
+        var denial = master.loop()
+                .published()
+                .state()
+                .decided()
+                .framework(task.frameworkId())
+                .map(framework -> master.visible()
+                        .authority()
+                        .execDenial(
+                                caller,
+                                new ExecPolicy.Container(framework.info(), framework.plugin(), role, user),
+                                task))
+                .orElse(Optional.of("its framework is unknown"));
+        denial.ifPresent(cause -> Answers.refuse(
+                context,
+                403,
+                "'%s' is not authorized to run commands in this task: %s."
+                        .formatted(caller.principal().orElse("anonymous"), cause)));
+        return denial.isEmpty();
+    }
+}

@@ -1,0 +1,5 @@
+/** Removes frameworks. */
+@NullMarked
+package io.moorage.master.frameworks;
+
+import org.jspecify.annotations.NullMarked;

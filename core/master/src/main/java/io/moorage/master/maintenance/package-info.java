@@ -1,0 +1,5 @@
+/** Maintenance windows, and machines that are down. */
+@NullMarked
+package io.moorage.master.maintenance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,256 @@
+package io.moorage.master.mesos.operator;
+
+import static io.moorage.master.mesos.operator.OperatorMessages.bare;
+import static io.moorage.master.mesos.operator.OperatorMessages.builder;
+import static io.moorage.wire.StatusMessages.id;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.OperationStatus;
+import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.master.history.Chronicle;
+import io.moorage.master.history.TaskStory;
+import io.moorage.master.loop.Published;
+import io.moorage.wire.ExecutorMessages;
+import io.moorage.wire.Message;
+import io.moorage.wire.ResourceMessages;
+import io.moorage.wire.StatusMessages;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** What the reading calls of Mesos' operator API answer, each of one published state. For any thread. */
+final class OperatorAnswers {
+    private static final Set<String> READING = Set.of(
+            "GET_STATE",
+            "GET_AGENTS",
+            "GET_FRAMEWORKS",
+            "GET_EXECUTORS",
+            "GET_OPERATIONS",
+            "GET_TASKS",
+            "GET_ROLES",
+            "GET_WEIGHTS",
+            "GET_MASTER",
+            "GET_MAINTENANCE_STATUS",
+            "GET_MAINTENANCE_SCHEDULE",
+            "GET_QUOTA");
+
+    private final ThisMaster master;
+    private final Chronicle chronicle;
+    private final Published published;
+    private final Cluster cluster;
+
+    private OperatorAnswers(ThisMaster master, Chronicle chronicle, Published published) {
+        this.master = master;
+        this.chronicle = chronicle;
+        this.published = published;
+        this.cluster = new Cluster(published, chronicle);
+    }
+
+    static boolean has(String call) {
+        return READING.contains(call);
+    }
+
+    /** The answer to a call that {@link #has} it. */
+    static Message to(String call, ThisMaster master, Chronicle chronicle, Published published) {
+        var answers = new OperatorAnswers(master, chronicle, published);
+        var response = builder("master.Response").set("type", call);
+        switch (call) {
+            case "GET_STATE" -> response.set("get_state", answers.state());
+            case "GET_AGENTS" -> response.set("get_agents", answers.agents());
+            case "GET_FRAMEWORKS" -> response.set("get_frameworks", answers.frameworks());
+            case "GET_EXECUTORS" -> response.set("get_executors", answers.executors());
+            case "GET_OPERATIONS" -> response.set("get_operations", answers.operations());
+            case "GET_TASKS" -> response.set("get_tasks", answers.tasks());
+            case "GET_ROLES" -> response.set("get_roles", answers.roles());
+            case "GET_WEIGHTS" -> response.set("get_weights", answers.weights());
+            case "GET_MASTER" -> response.set("get_master", answers.master());
+            case "GET_MAINTENANCE_STATUS" ->
+                response.set(
+                        "get_maintenance_status",
+                        builder("master.Response.GetMaintenanceStatus")
+                                .set("status", OperatorMessages.maintenance(published.state()))
+                                .build());
+            case "GET_MAINTENANCE_SCHEDULE" ->
+                response.set(
+                        "get_maintenance_schedule",
+                        builder("master.Response.GetMaintenanceSchedule")
+                                .set("schedule", OperatorMessages.schedule(published.state()))
+                                .build());
+            case "GET_QUOTA" ->
+                response.set(
+                        "get_quota",
+                        builder("master.Response.GetQuota")
+                                .set("status", OperatorMessages.quota(published.state()))
+                                .build());
+            default -> throw new IllegalArgumentException("'%s' is not a read-only call.".formatted(call));
+        }
+        return response.build();
+    }
+
+    /** The first event of a stream. */
+    static Message subscribed(ThisMaster master, Chronicle chronicle, Published published) {
+        return builder("master.Event")
+                .set("type", "SUBSCRIBED")
+                .set(
+                        "subscribed",
+                        builder("master.Event.Subscribed")
+                                .set("get_state", new OperatorAnswers(master, chronicle, published).state())
+                                .set("heartbeat_interval_seconds", OperatorStreams.HEARTBEAT_SECONDS)
+                                .build())
+                .build();
+    }
+
+    private Message state() {
+        return builder("master.Response.GetState")
+                .set("get_tasks", tasks())
+                .set("get_executors", executors())
+                .set("get_frameworks", frameworks())
+                .set("get_agents", agents())
+                .build();
+    }
+
+    private Message agents() {
+        return builder("master.Response.GetAgents")
+                .set(
+                        "agents",
+                        cluster.agents().stream().map(ClusterMessages::agent).toList())
+                .set(
+                        "recovered_agents",
+                        cluster.awaited().stream().map(OperatorAnswers::awaited).toList())
+                .build();
+    }
+
+    private static Message awaited(AdmittedAgent agent) {
+        return builder("AgentInfo")
+                .set("hostname", agent.hostname())
+                .set(
+                        "resources",
+                        ResourceMessages.write(agent.resources(), new ResourceMessages.Form(Optional.empty(), true)))
+                .set("id", id("AgentID", agent.id()))
+                .build();
+    }
+
+    private Message frameworks() {
+        return builder("master.Response.GetFrameworks")
+                .set(
+                        "frameworks",
+                        cluster.frameworks().stream()
+                                .map(framework -> ClusterMessages.framework(published.state(), framework))
+                                .toList())
+                .set(
+                        "completed_frameworks",
+                        cluster.completedFrameworks().stream()
+                                .map(framework -> ClusterMessages.framework(published.state(), framework))
+                                .toList())
+                .build();
+    }
+
+    private Message executors() {
+        return builder("master.Response.GetExecutors")
+                .set(
+                        "executors",
+                        Cluster.executors(cluster.state())
+                                .map(OperatorAnswers::executor)
+                                .toList())
+                .build();
+    }
+
+    private static Message executor(Cluster.PlacedExecutor placed) {
+        var executor = placed.executor();
+        var form = new ResourceMessages.Form(Optional.of(executor.role()), true);
+        return builder("master.Response.GetExecutors.Executor")
+                .set(
+                        "executor_info",
+                        ExecutorMessages.summary(executor.frameworkId(), executor.info(), form)
+                                .build())
+                .set("agent_id", StatusMessages.id("AgentID", placed.agentId()))
+                .build();
+    }
+
+    /** Those that are done and that their frameworks have not acknowledged; of what kind they were is not known any more. */
+    private Message operations() {
+        return builder("master.Response.GetOperations")
+                .set(
+                        "operations",
+                        cluster.frameworks().stream()
+                                .map(Cluster.Framework::decided)
+                                .flatMap(framework -> framework.operations().stream()
+                                        .map(operation -> operation(framework.id(), operation.status())))
+                                .toList())
+                .build();
+    }
+
+    private static Message operation(FrameworkId frameworkId, OperationStatus status) {
+        var told = StatusMessages.write(status);
+        return builder("Operation")
+                .set("framework_id", id("FrameworkID", frameworkId))
+                .set("agent_id", status.agentId().map(agent -> id("AgentID", agent)))
+                .set(
+                        "info",
+                        builder("Offer.Operation")
+                                .set("type", "UNKNOWN")
+                                .set("id", id("OperationID", status.operationId()))
+                                .build())
+                .set("latest_status", told)
+                .set("statuses", List.of(told))
+                .set("uuid", status.uuid().map(StatusMessages::wrapped))
+                .build();
+    }
+
+    private Message tasks() {
+        return builder("master.Response.GetTasks")
+                .set("tasks", tasks(Cluster.Framework::present))
+                .set("unreachable_tasks", tasks(Cluster.Framework::unreachable))
+                .set("completed_tasks", tasks(Cluster.Framework::completed))
+                .build();
+    }
+
+    private List<Message> tasks(Function<Cluster.Framework, List<TaskStory>> which) {
+        return cluster.everyFramework().stream()
+                .flatMap(framework -> which.apply(framework).stream())
+                .map(ClusterMessages::task)
+                .toList();
+    }
+
+    private Message roles() {
+        return builder("master.Response.GetRoles")
+                .set(
+                        "roles",
+                        cluster.roles().stream()
+                                .map(role -> builder("Role")
+                                        .set("name", role.role().value())
+                                        .set("weight", role.decided().weight())
+                                        .set(
+                                                "frameworks",
+                                                role.frameworks().stream()
+                                                        .map(framework -> id("FrameworkID", framework))
+                                                        .toList())
+                                        .set("resources", bare(role.used().plus(role.offered())))
+                                        .build())
+                                .toList())
+                .build();
+    }
+
+    private Optional<Message> weights() {
+        var weights = OperatorMessages.weighed(published.state()).stream()
+                .map(role -> builder("WeightInfo")
+                        .set("weight", role.weight())
+                        .set("role", role.role().value())
+                        .build())
+                .toList();
+        return weights.isEmpty()
+                ? Optional.empty()
+                : Optional.of(builder("master.Response.GetWeights")
+                        .set("weight_infos", weights)
+                        .build());
+    }
+
+    private Message master() {
+        return builder("master.Response.GetMaster")
+                .set("master_info", master.info(ClassicPages.id(published)))
+                .set("start_time", StatusMessages.seconds(master.started()))
+                .set("elected_time", StatusMessages.seconds(master.elected().get()))
+                .build();
+    }
+}

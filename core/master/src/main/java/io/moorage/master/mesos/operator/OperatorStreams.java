@@ -1,0 +1,108 @@
+package io.moorage.master.mesos.operator;
+
+import io.moorage.engine.state.Sight;
+import io.moorage.master.history.Chronicle;
+import io.moorage.master.history.Happening;
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.mesos.RecordStream;
+import io.moorage.master.mesos.RecordStream.Spoken;
+import io.moorage.master.server.SharedRendering;
+import io.moorage.wire.Encoding;
+import io.moorage.wire.Message;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The open event streams of operators. Each begins with the whole state and goes on with what has happened since, without a gap. States and
+ * events are made readable once, for all who hear them.
+ */
+public final class OperatorStreams {
+    /** As many as Mesos' {@code --max_operator_event_stream_subscribers}. */
+    public static final int STREAMS_MAX = 1_000;
+
+    static final double HEARTBEAT_SECONDS = 15;
+    private static final Message HEARTBEAT =
+            OperatorMessages.builder("master.Event").set("type", "HEARTBEAT").build();
+
+    private static final RecordStream.Reader READER = new RecordStream.Reader("An operator", 100_000, HEARTBEAT);
+
+    private final MasterLoop loop;
+    private final Set<Subscriber> subscribers = new HashSet<>();
+
+    /** One stream; what it says comes in order, so the turn that its state shows is known before the first event is made. */
+    private final class Subscriber {
+        private final RecordStream stream;
+        private final Sight sight;
+        private volatile long shown;
+
+        private Subscriber(Vertx vertx, HttpServerResponse response, Encoding encoding, Sight sight) {
+            this.sight = sight;
+            stream = RecordStream.open(vertx, response, encoding, READER, () -> ended(this));
+        }
+
+        private Spoken state(SharedRendering rendering) {
+            var now = loop.published();
+            if (!now.leads()) {
+                stream.close();
+                return Spoken.NOTHING;
+            }
+            var state = rendering.of(now, sight);
+            shown = state.published().sequence();
+            return Spoken.of(state.body());
+        }
+
+        private void tell(long turn, SharedEvent event) {
+            stream.say(encoding -> turn > shown ? event.in(encoding, sight) : Spoken.NOTHING);
+        }
+    }
+
+    public OperatorStreams(MasterLoop loop) {
+        this.loop = loop;
+    }
+
+    /**
+     * On the event loop of the request.
+     *
+     * @param sight what of it all its reader may see
+     * @param state makes the first event, with the whole state
+     * @return whether there was room for it
+     */
+    synchronized boolean open(
+            Vertx vertx, HttpServerResponse response, Encoding encoding, Sight sight, SharedRendering state) {
+        if (subscribers.size() >= STREAMS_MAX) {
+            return false;
+        }
+        var subscriber = new Subscriber(vertx, response, encoding, sight);
+        // A turn that is told before this is done is part of the state that is made after it began.
+        subscriber.stream.say(any -> subscriber.state(state));
+        subscriber.stream.say(any -> Spoken.of(RecordStream.frame(any, HEARTBEAT)));
+        subscribers.add(subscriber);
+        return true;
+    }
+
+    private synchronized void ended(Subscriber subscriber) {
+        subscribers.remove(subscriber);
+    }
+
+    /** On the loop, once the turn is published. */
+    public synchronized void tell(Chronicle chronicle, Happening happening) {
+        if (!subscribers.isEmpty()) {
+            var now = loop.published();
+            var event = new SharedEvent(happening, now.state(), chronicle);
+            subscribers.forEach(subscriber -> subscriber.tell(now.sequence(), event));
+        }
+    }
+
+    /** On the loop: this master does not lead any more. */
+    public synchronized void ended() {
+        List.copyOf(subscribers).forEach(subscriber -> subscriber.stream.close());
+    }
+
+    /** How many are open. */
+    public synchronized int size() {
+        return subscribers.size();
+    }
+}

@@ -1,0 +1,144 @@
+package io.moorage.master.plugins.http;
+
+import io.moorage.api.Blob;
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Request;
+import io.moorage.endpoints.BoundedBody;
+import io.moorage.engine.notice.Notice;
+import io.moorage.engine.notice.Subject;
+import io.moorage.master.changes.RecentChanges;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.Gate;
+import io.moorage.master.plugins.PluginHost;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.HoldGuard;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Permission;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Hands a request whose path a plugin claimed to that plugin, whole. */
+record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses responses, RecentChanges changes)
+        implements Routes.ClaimedPaths {
+    private static final String PRINCIPAL = "x-moor-principal";
+    private static final Set<String> NOT_FOR_PLUGINS = Set.of("authorization", "cookie", PRINCIPAL);
+    private static final Operation<?, ?> OPERATION = Operation.external(
+                    Operation.ANY_METHOD, "/{path*}", Permission.PLUGIN)
+            .returns();
+
+    @Override
+    public Optional<Routes.Route> find(RoutingContext context) {
+        var uri = new QueryStringDecoder(context.request().uri());
+        try {
+            return plugins.answerer(uri.path())
+                    .map(plugin -> new Routes.Route(OPERATION, admitted -> handle(admitted, uri, plugin)));
+        } catch (IllegalArgumentException undecodable) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean isUnclaimed(String path) {
+        return plugins.isUnclaimed(path);
+    }
+
+    private void handle(RoutingContext context, QueryStringDecoder uri, PluginHost.Answerer plugin) {
+        if (!authorize(context, new PluginId(plugin.name()))) {
+            return;
+        }
+        boolean tokensInUse = !master.gate().mayChange(Caller.ANYBODY);
+        if (tokensInUse) {
+            PluginFrame.sandbox(context);
+        }
+        master.audit().oweIfChanging(context);
+        if (!master.loop().published().leads()) {
+            Answers.later(context.response(), "This master is not the leader.");
+        } else if (!HoldGuard.rejectsEdit(context, master.loop())) {
+            BoundedBody.read(
+                    master.vertx(),
+                    context.request(),
+                    Request.BODY_BYTES_MAX,
+                    body -> ask(context, uri.path(), uri.parameters(), body, plugin));
+        }
+    }
+
+    private boolean authorize(RoutingContext context, PluginId plugin) {
+        var caller = Caller.of(context);
+        boolean reads = Gate.reads(context);
+        if (master.authority().mayUse(caller, plugin, reads)) {
+            return true;
+        }
+        if (master.authority().hasState()) {
+            Answers.refuse(
+                    context,
+                    403,
+                    "'%s' is not authorized to %s plugin '%s'. Ask an administrator to update the master's ACLs."
+                            .formatted(
+                                    caller.principal().orElse("anonymous"),
+                                    reads ? "view the workloads of" : "make changes through",
+                                    plugin.value()));
+        } else {
+            Answers.later(context, "This master is not the leader and cannot authorize the request yet.");
+        }
+        return false;
+    }
+
+    private void ask(
+            RoutingContext context,
+            String path,
+            Map<String, List<String>> query,
+            Buffer body,
+            PluginHost.Answerer answerer) {
+        var request = context.request();
+        if (request.method().equals(HttpMethod.DELETE)) {
+            context.addBodyEndHandler(done -> recordDeletion(context, path, answerer.name()));
+        }
+        var id = responses.await(context, answerer);
+        var asked = new Request(
+                request.method().name().toUpperCase(Locale.ROOT),
+                path,
+                query,
+                headers(context),
+                Blob.of(body.getBytes()),
+                master.authority().requester(Caller.of(context)));
+        if (!answerer.request(id, asked)) {
+            responses.refused(id);
+        }
+    }
+
+    /** Plugins report the changes of their workloads, but cannot do so for one that no longer exists. */
+    private void recordDeletion(RoutingContext context, String path, String plugin) {
+        if (context.response().getStatusCode() < 300) {
+            var caller =
+                    Caller.of(context).principal().map(name -> "'" + name + "'").orElse("A client");
+            changes.add(
+                    Instant.now(),
+                    new Notice(
+                            new Subject(Subject.Type.PLUGIN, plugin),
+                            false,
+                            "%s deleted %.300s.".formatted(caller, path)));
+        }
+    }
+
+    /** Without what a caller proved itself by, and with who that is. */
+    private static Map<String, String> headers(RoutingContext context) {
+        var headers = new HashMap<String, String>();
+        context.request().headers().forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
+        headers.keySet().removeAll(NOT_FOR_PLUGINS);
+        headers.put(
+                Request.CLIENT_ADDRESS_HEADER, context.request().remoteAddress().hostAddress());
+        Caller.of(context).principal().ifPresent(principal -> headers.put(PRINCIPAL, principal));
+        return headers;
+    }
+}

@@ -1,0 +1,181 @@
+package io.moorage.master.plugins.runtime;
+
+import io.moorage.api.Blob;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.effect.UnrenderedOffers;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of one plugin's thread. Events keep their order, except that offers overtake a few status updates.
+ */
+public final class PluginWork {
+    /** With a longer queue, offers wait their turn, or a burst of launches would hold up all of its status updates. */
+    static final int OVERTAKEN_MAX = 100;
+
+    private final LinkedBlockingQueue<Item> items = new LinkedBlockingQueue<>();
+    /** Those in {@link #items} that have overtaken nothing yet; guarded by itself. */
+    private final ArrayDeque<DeliverOffers> offers = new ArrayDeque<>();
+
+    private final long behindMaxNanos;
+    private final LongSupplier nanoClock;
+
+    // Of the thread that delivers.
+    private long delivered;
+    private boolean behind;
+    private long behindSince;
+    /** So many of all that were delivered it has to have taken by the end of that time, or it does not keep up. */
+    private long takenByThen;
+
+    /** The plugin's thread's own: what was overtaken. */
+    private @Nullable Item overtaken;
+
+    public sealed interface Item {}
+
+    /** A new scheduler is wanted, from this of the plugin's committed. */
+    public record Begin(Incarnation incarnation, Map<String, Blob> entries) implements Item {}
+
+    /** An event of either family for the present scheduler. */
+    public sealed interface Event extends Item {
+        Incarnation incarnation();
+    }
+
+    public record DeliverIo(Incarnation incarnation, IoEvent event) implements Event {}
+
+    /** A {@link SchedulerEvent}. */
+    public sealed interface Deliver extends Event {
+        /** Asked for once, when its turn has come, on the plugin's thread. */
+        SchedulerEvent event();
+    }
+
+    public record DeliverEvent(Incarnation incarnation, SchedulerEvent event) implements Deliver {}
+
+    /** Offers become records on the plugin's thread, for there may be many. */
+    public record DeliverOffers(Incarnation incarnation, UnrenderedOffers offers) implements Deliver {
+        @Override
+        public SchedulerEvent event() {
+            return offers.render();
+        }
+    }
+
+    public record Quit() implements Item {}
+
+    /** @param behindMax for so long more may wait than may for long; for longer, as long as half of them are dealt with in that time */
+    public PluginWork(Duration behindMax, LongSupplier nanoClock) {
+        behindMaxNanos = behindMax.toNanos();
+        this.nanoClock = nanoClock;
+    }
+
+    public void begin(Incarnation incarnation, Map<String, Blob> entries) {
+        items.add(new Begin(incarnation, entries));
+    }
+
+    /** False if too many events wait already, or many for too long. One thread at a time delivers. */
+    public boolean deliver(Event event) {
+        int waiting = items.size();
+        if (waiting >= PluginHostConfig.EVENTS_MAX || behindTooLong(waiting)) {
+            return false;
+        }
+        if (event instanceof DeliverOffers some) {
+            synchronized (offers) {
+                offers.add(some);
+            }
+        }
+        delivered++;
+        return items.add(event);
+    }
+
+    /** Takes back the offers that wait. */
+    public List<DeliverOffers> takeOffers() {
+        synchronized (offers) {
+            var taken = new ArrayList<>(offers);
+            offers.clear();
+            return taken;
+        }
+    }
+
+    private boolean behindTooLong(int waiting) {
+        if (waiting < PluginHostConfig.EVENTS_LASTING_MAX) {
+            behind = false;
+            return false;
+        }
+        long now = nanoClock.getAsLong();
+        long taken = delivered - waiting;
+        boolean over = behind && now - behindSince > behindMaxNanos;
+        if (over && taken < takenByThen) {
+            return true;
+        }
+        if (over || !behind) {
+            behind = true;
+            behindSince = now;
+            takenByThen = taken + waiting / 2;
+        }
+        return false;
+    }
+
+    public void forgetEvents() {
+        takeOffers();
+        items.removeIf(Event.class::isInstance);
+    }
+
+    public void quit() {
+        items.clear();
+        items.add(new Quit());
+    }
+
+    public Item take() throws InterruptedException {
+        var next = poll();
+        while (next == null) {
+            next = inTurn(items.take());
+        }
+        return next;
+    }
+
+    /** Without waiting. */
+    @Nullable
+    public Item poll() {
+        var waited = overtaken;
+        overtaken = null;
+        var next = waited == null ? items.poll() : waited;
+        while (next != null) {
+            var turn = inTurn(next);
+            if (turn != null) {
+                return turn;
+            }
+            next = items.poll();
+        }
+        return null;
+    }
+
+    /** That item, or offers that overtake it; null for offers that somebody has taken already. */
+    private @Nullable Item inTurn(Item item) {
+        if (item instanceof DeliverOffers some) {
+            synchronized (offers) {
+                return offers.peek() == some ? offers.poll() : null;
+            }
+        }
+        if (items.size() < OVERTAKEN_MAX
+                && item instanceof DeliverEvent waits
+                && waits.event() instanceof SchedulerEvent.Update) {
+            synchronized (offers) {
+                if (!offers.isEmpty()) {
+                    overtaken = item;
+                    return offers.poll();
+                }
+            }
+        }
+        return item;
+    }
+
+    public int size() {
+        return items.size();
+    }
+}

@@ -1,0 +1,121 @@
+package io.moorage.master.tokens;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.engine.state.Sight;
+import io.moorage.master.identity.Action;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.Gate;
+import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.AgentLinkApi;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Who asks, and what they may see and do on agents. Agents ask on behalf of those who call at their own ports, so that the master's tokens,
+ * credentials and lists hold there, too.
+ */
+public final class AccessRoute implements Feature {
+    /** What lists speak of by its path. */
+    private static final List<String> PATHS =
+            List.of("/containers", "/monitor/statistics", "/metrics", "/metrics/snapshot", "/flags", "/logging/toggle");
+
+    private static final List<String> FILTERED = List.of("/containers", "/monitor/statistics");
+
+    private final MasterLoop loop;
+    private final Authority authority;
+    private final Gate gate;
+
+    public AccessRoute(MasterLoop loop, Authority authority, Gate gate) {
+        this.loop = loop;
+        this.authority = authority;
+        this.gate = gate;
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(AgentLinkApi.GET_ACCESS, this::handle);
+    }
+
+    /**
+     * {@code {"principal", "rights": [...], "frameworks": [...], "sandboxes": [...]}}. The last two name frameworks by id: those whose tasks
+     * they may see and whose files they may read; either is absent where that is all. {@code "roles"} accompanies {@code "frameworks"}
+     * and lists the roles whose reservations and volumes they may see.
+     */
+    private void handle(RoutingContext context) {
+        var caller = Caller.of(context);
+        var sight = authority.sight(caller);
+        var json = new JsonObject().put("rights", new JsonArray(rights(caller, sight)));
+        caller.principal().ifPresent(principal -> json.put("principal", principal));
+        if (sight != Sight.ALL) {
+            json.put("frameworks", ids(id -> sees(sight, id)));
+            json.put("roles", reservedRoles(sight));
+        }
+        if (sight != Sight.ALL || !authority.allSandboxes(caller)) {
+            json.put("sandboxes", ids(id -> sees(sight, id) && authority.sandbox(caller, id)));
+        }
+        Answers.json(context, 200, json);
+    }
+
+    private List<String> rights(Caller caller, Sight sight) {
+        var rights = new ArrayList<String>();
+        PATHS.stream().filter(path -> authority.reads(caller, path)).forEach(rights::add);
+        // These show each what is theirs, so whom a token confines to roles may read them, too.
+        FILTERED.stream()
+                .filter(path -> !rights.contains(path) && authority.readsOwn(caller, path))
+                .forEach(rights::add);
+        if (!sight.flags()) {
+            rights.remove("/flags");
+        }
+        if (authority.allows(caller, Action.ACCESS_MESOS_LOG, Optional.empty())) {
+            rights.add("log");
+        }
+        if (gate.mayChange(caller) && authority.allows(caller, Action.SET_LOG_LEVEL, Optional.empty())) {
+            rights.add("log-level");
+        }
+        return rights;
+    }
+
+    private boolean sees(Sight sight, FrameworkId id) {
+        return loop.published()
+                .state()
+                .decided()
+                .framework(id)
+                .filter(known -> sight.framework(known.info()) && sight.tasks(known.info()))
+                .isPresent();
+    }
+
+    private JsonArray reservedRoles(Sight sight) {
+        var state = loop.published().state();
+        var resources = new ArrayList<Resources>();
+        state.agents().forEach(agent -> resources.add(agent.info().resources()));
+        state.decided().agents().values().forEach(agent -> resources.add(agent.converted()));
+        return new JsonArray(resources.stream()
+                .flatMap(some -> some.special().stream())
+                .flatMap(resource -> resource.kind().reservations().stream())
+                .map(reservation -> reservation.role())
+                .distinct()
+                .filter(sight::role)
+                .map(Role::value)
+                .sorted()
+                .toList());
+    }
+
+    private JsonArray ids(Predicate<FrameworkId> wanted) {
+        return new JsonArray(loop.published().state().decided().frameworks().keySet().stream()
+                .filter(wanted)
+                .map(FrameworkId::value)
+                .sorted()
+                .toList());
+    }
+}

@@ -1,0 +1,92 @@
+package io.moorage.master.usage.report;
+
+import io.moorage.engine.state.Sight;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.master.usage.UsageTable;
+import io.moorage.master.usage.history.UsageStore;
+import io.moorage.protocol.api.TaskApi;
+import io.moorage.protocol.api.UsageApi;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The routes behind {@code moor top}, {@code moor usage} and the plots. */
+public final class UsageReportRoutes implements Feature {
+    private static final int THREADS = 2;
+
+    private final MasterContext master;
+    private final UsageTable table;
+    private final UsageStore store;
+    private final UsageReports reports;
+    /** Its own threads, so that long reports delay no other request. */
+    private final WorkerExecutor workers;
+
+    private interface ReportQuery {
+        UsageReports.Report run(UsageParameters parameters, Sight sight, Instant now);
+    }
+
+    public UsageReportRoutes(MasterContext master, UsageTable table, UsageStore store, UsageReports reports) {
+        this.master = master;
+        this.table = table;
+        this.store = store;
+        this.reports = reports;
+        workers = master.vertx().createSharedWorkerExecutor("usage-query", THREADS);
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(UsageApi.LIST_CURRENT_USAGE, this::top);
+        routes.add(UsageApi.GET_USAGE_SERIES, this::series);
+        routes.add(UsageApi.GET_USAGE_REPORT, context -> report(context, reports::hours));
+        routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, context -> report(context, reports::oversized));
+        routes.add(TaskApi.LIST_TASK_USAGE, new UsageRoute(master.visible(), table)::handle);
+    }
+
+    private void top(RoutingContext context) {
+        var current = new CurrentUsage(parameters(context));
+        var published = master.visible().unfiltered(context);
+        var sight = master.visible().sight(context);
+        respond(
+                context,
+                Answers.JSON,
+                () -> current.read(published.seenBy(sight).state(), table, Instant.now()));
+    }
+
+    private void series(RoutingContext context) {
+        var series = new UsageSeries(parameters(context), master.visible().sight(context), Instant.now());
+        if (series.permitted()) {
+            respond(context, Answers.JSON, () -> series.read(store));
+        } else {
+            Answers.refuse(context, 403, "The usage history of an agent requires permission to view all tasks.");
+        }
+    }
+
+    private void report(RoutingContext context, ReportQuery query) {
+        var parameters = parameters(context);
+        var sight = master.visible().sight(context);
+        boolean csv = parameters.choice("format", "json", "csv").equals("csv");
+        respond(context, csv ? "text/csv; charset=utf-8" : Answers.JSON, () -> {
+            var report = query.run(parameters, sight, Instant.now());
+            return csv ? report.csv().get() : report.json().get();
+        });
+    }
+
+    private void respond(RoutingContext context, String contentType, Supplier<Object> body) {
+        workers.executeBlocking(
+                        () -> context.response().closed() ? "" : body.get().toString(), false)
+                .onSuccess(text -> context.response()
+                        .putHeader("content-type", contentType)
+                        .end(text))
+                .onFailure(context::fail);
+    }
+
+    private static UsageParameters parameters(RoutingContext context) {
+        var query = context.queryParams();
+        return new UsageParameters(query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)));
+    }
+}

@@ -1,0 +1,168 @@
+package io.moorage.master.volumes;
+
+import io.moorage.api.scheduler.Response;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.HoldGuard;
+import io.moorage.master.server.JsonBody;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.VolumeApi;
+import io.moorage.workload.json.JsonText;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The routes that list all persistent volumes, and restore or destroy those that have no workload. */
+public final class VolumeRoutes implements Feature {
+    private static final String VOLUMES = "volumes";
+    private static final String WORKLOAD = "workload";
+    private static final int VOLUMES_MAX = 2_000;
+    private static final int BODY_BYTES_MAX = 256 * 1024;
+
+    private final MasterContext master;
+    private final Authority authority;
+    private final VolumeIndex index;
+
+    public VolumeRoutes(MasterContext master, VolumeIndex index) {
+        this.master = master;
+        this.index = index;
+        authority = master.authority();
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.add(VolumeApi.PAGE_VOLUMES, this::list);
+        routes.add(VolumeApi.RESTORE_VOLUMES, context -> read(context, "restore", Set.of(VOLUMES, WORKLOAD)));
+        routes.add(VolumeApi.DESTROY_KEPT_VOLUMES, context -> read(context, "destroy", Set.of(VOLUMES)));
+    }
+
+    private void list(RoutingContext context) {
+        var query =
+                VolumeRow.LIST.parse(new QueryStringDecoder(context.request().uri()).parameters());
+        var caller = Caller.of(context);
+        var sight = authority.sight(caller);
+        index.survey()
+                .compose(survey -> context.vertx()
+                        .executeBlocking(
+                                () -> {
+                                    var rows = visible(caller, survey)
+                                            .map(row ->
+                                                    row.toJson(sight, plugin -> authority.mayUse(caller, plugin, true)))
+                                            .toList();
+                                    var page = query.page(rows, row -> row);
+                                    var unavailable = page.putArray("unavailable");
+                                    survey.unavailable().stream()
+                                            .filter(plugin -> authority.mayUse(caller, plugin, true))
+                                            .forEach(plugin -> unavailable.add(plugin.value()));
+                                    return new JsonObject(JsonText.print(page));
+                                },
+                                false))
+                .onSuccess(json -> Answers.json(context, 200, json))
+                .onFailure(error -> Answers.later(context, "Cannot list the volumes: " + error.getMessage()));
+    }
+
+    private Stream<VolumeRow> visible(Caller caller, VolumeSurvey survey) {
+        var sight = authority.sight(caller);
+        return survey.rows().stream().filter(row -> sight.role(row.role()) && sight.owns(row.role()));
+    }
+
+    private void read(RoutingContext context, String action, Set<String> fields) {
+        JsonBody.read(context.vertx(), context, BODY_BYTES_MAX, fields, body -> {
+            if (!(body.getValue(VOLUMES) instanceof JsonArray array)
+                    || array.isEmpty()
+                    || array.size() > VOLUMES_MAX
+                    || !array.stream().allMatch(String.class::isInstance)) {
+                throw new IllegalArgumentException(
+                        "'%s' must be a list of 1 to %d volume IDs.".formatted(VOLUMES, VOLUMES_MAX));
+            }
+            if (fields.contains(WORKLOAD) && !(body.getValue(WORKLOAD) instanceof String)) {
+                throw new IllegalArgumentException("'%s' must be the ID of an app or pod.".formatted(WORKLOAD));
+            }
+            var ids = array.stream().map(String.class::cast).collect(Collectors.toSet());
+            if (!HoldGuard.rejects(context, master.loop())) {
+                index.updatedSurvey()
+                        .onSuccess(survey -> change(context, action, survey, ids, body.getString(WORKLOAD, "")))
+                        .onFailure(error -> Answers.later(context, "Cannot read the volumes: " + error.getMessage()));
+            }
+        });
+    }
+
+    private void change(RoutingContext context, String action, VolumeSurvey survey, Set<String> ids, String workload) {
+        var caller = Caller.of(context);
+        var rows = visible(caller, survey).filter(row -> ids.contains(row.id())).toList();
+        if (rejects(context, action, survey, ids, rows)) {
+            return;
+        }
+        var plugin = rows.getFirst().plugin().orElseThrow();
+        if (!authority.mayUse(caller, plugin, false)) {
+            Answers.refuse(
+                    context,
+                    403,
+                    "'%s' is not authorized to change these volumes. Ask an administrator to update the master's ACLs."
+                            .formatted(caller.principal().orElse("anonymous")));
+            return;
+        }
+        var body = JsonText.object().put(WORKLOAD, workload);
+        var bindings = body.putArray("ids");
+        rows.forEach(row -> bindings.add(row.bindingId().orElseThrow()));
+        index.change(plugin, action, body, authority.requester(caller))
+                .onSuccess(response -> respond(context, response))
+                .onFailure(error -> Answers.unknown(context, "Plugin '%s' did not respond.".formatted(plugin.value())));
+    }
+
+    /** Responds and returns true unless the IDs name all volumes of some instances of one plugin. */
+    private static boolean rejects(
+            RoutingContext context, String action, VolumeSurvey survey, Set<String> ids, List<VolumeRow> rows) {
+        var known = rows.stream().map(VolumeRow::id).collect(Collectors.toSet());
+        var unknown = ids.stream().filter(id -> !known.contains(id)).findFirst();
+        var unmanaged = rows.stream().filter(row -> row.plugin().isEmpty()).findFirst();
+        var bindings = rows.stream().map(VolumeRow::bindingId).collect(Collectors.toSet());
+        var omitted = survey.rows().stream()
+                .filter(row ->
+                        row.plugin().isPresent() && bindings.contains(row.bindingId()) && !ids.contains(row.id()))
+                .findFirst();
+        if (unknown.isPresent()) {
+            Answers.refuse(context, 404, "Volume '%.200s' not found. Run 'moor volume list'.".formatted(unknown.get()));
+        } else if (unmanaged.isPresent() && !survey.unavailable().isEmpty()) {
+            Answers.later(context, "A plugin that has volumes is not responding.");
+        } else if (unmanaged.isPresent()) {
+            Answers.refuse(
+                    context,
+                    409,
+                    "Cannot %s volume '%s': no plugin manages it. To delete it, run '%s'."
+                            .formatted(
+                                    action,
+                                    unmanaged.get().id(),
+                                    unmanaged.get().destroyCommand()));
+        } else if (omitted.isPresent()) {
+            Answers.refuse(
+                    context,
+                    409,
+                    "Cannot %s only some volumes of an instance. Add volume '%s'."
+                            .formatted(action, omitted.get().id()));
+        } else if (rows.stream().map(VolumeRow::plugin).distinct().count() > 1) {
+            Answers.refuse(context, 409, "Cannot %s the volumes of several plugins in one request.".formatted(action));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private static void respond(RoutingContext context, Response response) {
+        var json = new JsonObject(Buffer.buffer(response.body().toBytes()));
+        if (response.status() == 200) {
+            Answers.json(context, 200, json);
+        } else {
+            Answers.refuse(context, response.status(), json.getString("message", ""));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.moorage.master.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.ClusterId;
+import io.moorage.api.Epoch;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.master.loop.Published;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+class SharedRenderingTest {
+    private final AtomicReference<Published> published = new AtomicReference<>(turn(1));
+    private final AtomicInteger made = new AtomicInteger();
+    private final SharedRendering rendering = new SharedRendering(published::get, (shown, bytes) -> {
+        made.incrementAndGet();
+        bytes.write(String.valueOf(shown.sequence()).getBytes());
+    });
+
+    private static Published turn(long sequence) {
+        return new Published(Optional.of(new Epoch(new ClusterId("c"), 1)), sequence, ClusterState.EMPTY);
+    }
+
+    @Test
+    void shouldMakeOneBodyForAllWhoAskedBefore() {
+        // given
+        var early = published.get();
+        published.set(turn(5));
+        var late = published.get();
+
+        // when
+        var first = rendering.notBefore(late);
+        published.set(turn(6));
+
+        // then both who asked before turn 6 are shown turn 5
+        assertThat(first.body()).hasToString("5");
+        assertThat(rendering.notBefore(late)).isSameAs(first);
+        assertThat(rendering.notBefore(early)).isSameAs(first);
+        assertThat(made).hasValue(1);
+    }
+
+    @Test
+    void shouldNotShowWhatIsOlderThanTheQuestion() {
+        // given
+        rendering.notBefore(published.get());
+
+        // when
+        published.set(turn(2));
+
+        // then
+        assertThat(rendering.notBefore(published.get()).body()).hasToString("2");
+    }
+
+    @Test
+    void shouldRenderTheRequestedStateIfTheLeadershipEndedMeanwhile() {
+        var asked = new Published(Optional.of(new Epoch(new ClusterId("c"), 1)), 5, ClusterState.EMPTY);
+        var ended = new SharedRendering(() -> Published.NOTHING, (shown, bytes) -> {});
+
+        assertThat(ended.notBefore(asked).published()).isSameAs(asked);
+    }
+}

@@ -1,0 +1,4 @@
+package io.moorage.protocol;
+
+/** An object without fields. */
+public record Empty() {}

@@ -1,0 +1,54 @@
+package io.moorage.protocol.api;
+
+import static io.moorage.protocol.Consistency.LEADER;
+import static io.moorage.protocol.Content.schema;
+import static io.moorage.protocol.Permission.OWN_CREDENTIAL;
+import static io.moorage.protocol.Permission.READ;
+import static io.moorage.protocol.Permission.WRITE;
+import static io.moorage.protocol.StandbyMode.REDIRECT;
+
+import io.moorage.protocol.Content;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
+
+/** The operations that agents and plugin processes use. */
+public final class AgentLinkApi {
+    public static final Operation<Empty, Void> CONNECT_AGENT = Operation.get(
+                    "/agent", OWN_CREDENTIAL, "Connect an agent")
+            .onStandby(REDIRECT)
+            .returns(101, "A WebSocket.");
+
+    public static final Operation<Empty, Void> AWAIT_LEADER = Operation.get(
+                    "/agent/leader", OWN_CREDENTIAL, "Wait for the leader of a later term")
+            .with(Parameter.integer("after", "").required())
+            .or(204, "No election took place within 20 seconds.")
+            .returns(schema("Leader"));
+
+    public static final Operation<Empty, Void> CONNECT_SCHEDULER_HOST = Operation.get(
+                    "/scheduler-host", OWN_CREDENTIAL, "Connect a plugin that runs in its own process")
+            .onStandby(REDIRECT)
+            .returns(101, "A WebSocket.");
+
+    public static final Operation<Void, Void> JOIN_CLUSTER = Operation.post(
+                    "/cluster/join", OWN_CREDENTIAL, "Exchange a join token for an agent certificate")
+            .accepts(schema("JoinRequest"))
+            .returns(schema("AgentCertificate"));
+
+    public static final Operation<Void, Void> RENEW_CERTIFICATE = Operation.post(
+                    "/cluster/renewal", OWN_CREDENTIAL, "Renew an agent certificate")
+            .accepts(schema("RenewalRequest"))
+            .returns(schema("AgentCertificate"));
+
+    public static final Operation<Empty, Void> GET_ACCESS = Operation.get(
+                    "/access", READ, "Get what the caller may see on agents")
+            .needs(LEADER)
+            .returns(schema("Access"));
+
+    public static final Operation<Void, Void> AUTHORIZE_CONTAINER_CALL = Operation.post(
+                    "/access/container", WRITE, "Authorize a call to an agent's container API")
+            .accepts(schema("ContainerCall"))
+            .returns(Content.of(Empty.class));
+
+    private AgentLinkApi() {}
+}

@@ -1,0 +1,54 @@
+package io.moorage.protocol.api;
+
+import static io.moorage.protocol.Consistency.DECISIONS;
+import static io.moorage.protocol.Content.media;
+import static io.moorage.protocol.Content.schema;
+import static io.moorage.protocol.Permission.MASTER;
+
+import io.moorage.protocol.Content;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
+
+/** The operations that masters use among themselves. */
+public final class PeerApi {
+    public static final Operation<Empty, Void> GET_PEER = Operation.get(
+                    "/peer/cluster", MASTER, "Get a master's view of the membership")
+            .returns(schema("Peer"));
+
+    public static final Operation<Empty, Void> GET_PEER_USAGE = Operation.get(
+                    "/peer/usage", MASTER, "List the files of the usage history, or download one")
+            .with(Parameter.text("block", "A file name."))
+            .returns(200, "One name per line, or the file.", media("text/plain"), media("application/zip"));
+
+    public static final Operation<Empty, Void> GET_PEER_POSITION = Operation.get(
+                    "/peer/position", MASTER, "Get the leader's position in its stream of changes")
+            .needs(DECISIONS)
+            .returns(schema("PeerPosition"));
+
+    public static final Operation<Empty, Void> CONNECT_GRID = Operation.get(
+                    "/peer/grid", MASTER, "Open a tunnel to the grid")
+            .with(Parameter.text("from", "").required())
+            .returns(101, "A TCP tunnel.");
+
+    public static final Operation<Empty, Void> LIST_PEER_KEYS = Operation.get(
+                    "/peer/keys", MASTER, "List a master's encryption keys for secrets")
+            .returns(schema("KeyIds"));
+
+    public static final Operation<Void, Void> IMPORT_PEER_KEY = Operation.put(
+                    "/peer/keys", MASTER, "Send an encryption key to a master")
+            .accepts(media("text/plain"))
+            .returns(Content.of(Empty.class));
+
+    public static final Operation<Empty, Void> DOWNLOAD_PLUGIN = Operation.get(
+                    "/peer/plugins/{sha256}", MASTER, "Download a plugin")
+            .or(404, "This master lacks the zip.")
+            .returns(media("application/zip"));
+
+    public static final Operation<Empty, Void> PROBE_PLUGIN = Operation.get(
+                    "/peer/plugins/{sha256}/present", MASTER, "Check whether a master has a plugin")
+            .or(404, "This master lacks the zip.")
+            .returns(200, "This master has the zip.");
+
+    private PeerApi() {}
+}

@@ -1,0 +1,58 @@
+package io.moorage.protocol.api;
+
+import static io.moorage.protocol.Consistency.LEADER;
+import static io.moorage.protocol.Content.media;
+import static io.moorage.protocol.Content.schema;
+import static io.moorage.protocol.Permission.OWN_CREDENTIAL;
+import static io.moorage.protocol.Permission.READ;
+import static io.moorage.protocol.Permission.WRITE;
+import static io.moorage.protocol.StandbyMode.TUNNEL;
+
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
+
+/** Sandbox files, exec sessions and the measured usage of tasks. */
+public final class TaskApi {
+    private static final Parameter PATH = Parameter.text("path", "Relative to the sandbox.");
+    private static final Parameter AGENT =
+            Parameter.text("agent", "The agent that ran the task; required once the task has terminated.");
+
+    public static final Operation<Empty, Void> LIST_FILES = Operation.get(
+                    "/tasks/{frameworkId}/{taskId}/files", READ, "List a sandbox directory")
+            .with(PATH, AGENT)
+            .returns(schema("FileList"));
+
+    public static final Operation<Empty, Void> READ_FILE = Operation.get(
+                    "/tasks/{frameworkId}/{taskId}/file", READ, "Read a sandbox file")
+            .with(
+                    PATH,
+                    AGENT,
+                    Parameter.integer("offset", ""),
+                    Parameter.integer("length", ""),
+                    Parameter.text("follow", "Streams until the task terminates.")
+                            .oneOf("true"))
+            .returns(
+                    200,
+                    "The bytes. With `follow`, a client that accepts server-sent events gets those. The headers X-Moor-Offset and X-Moor-Size give the offset of the first byte and the size of the file.",
+                    media("application/octet-stream"),
+                    media("text/event-stream"));
+
+    public static final Operation<Void, Void> OPEN_EXEC = Operation.post(
+                    "/tasks/{frameworkId}/{taskId}/exec", WRITE, "Run a command in a task")
+            .accepts(schema("ExecRequest"))
+            .returns(201, "The session is waiting for its WebSocket.", schema("ExecTicket"));
+
+    public static final Operation<Empty, Void> ATTACH_EXEC = Operation.get(
+                    "/exec", OWN_CREDENTIAL, "Connect to an exec session")
+            .onStandby(TUNNEL)
+            .with(Parameter.text("ticket", "").required())
+            .returns(101, "A WebSocket with the protocol of docs/workloads/exec.md.");
+
+    public static final Operation<Empty, Void> LIST_TASK_USAGE = Operation.get(
+                    "/usage/tasks", READ, "List the measured resource usage of tasks")
+            .needs(LEADER)
+            .returns(200, "The latest sample of each task.", schema("TaskUsageList"));
+
+    private TaskApi() {}
+}

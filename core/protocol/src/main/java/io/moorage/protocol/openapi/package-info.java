@@ -1,0 +1,5 @@
+/** Builds the OpenAPI document of the native API. */
+@NullMarked
+package io.moorage.protocol.openapi;
+
+import org.jspecify.annotations.NullMarked;

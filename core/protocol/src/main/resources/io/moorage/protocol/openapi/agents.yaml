@@ -1,0 +1,64 @@
+components:
+  schemas:
+    AgentIdentity:
+      description: The fields that /agents and /state have in common.
+      type: object
+      required: [id, hostname, standing, since, connected]
+      properties:
+        id: {type: string}
+        hostname: {type: string}
+        standing: {type: string, enum: [ADMITTED, UNREACHABLE, DOWN, GONE]}
+        since: {type: string, format: date-time}
+        connected: {type: boolean}
+        whyNotOffered: {type: string}
+        deactivatedAt: {type: string, format: date-time}
+        maintenance: {$ref: '#/components/schemas/Unavailability'}
+        runtimes:
+          type: array
+          items:
+            type: object
+            required: [name, available, warning]
+            properties:
+              name: {type: string}
+              available: {type: boolean}
+              warning: {type: string}
+        plugins: {type: array, items: {$ref: '#/components/schemas/AgentPlugin'}}
+        resourcesByKind: {$ref: '#/components/schemas/MesosResources'}
+    AgentList:
+      type: object
+      required: [agents]
+      properties:
+        agents: {type: array, items: {$ref: '#/components/schemas/AgentStatus'}}
+    AgentStatus:
+      allOf:
+        - {$ref: '#/components/schemas/AgentIdentity'}
+        - type: object
+          required: [tasks]
+          properties:
+            tasks: {type: integer}
+            drain: {$ref: '#/components/schemas/Drain'}
+            customResources:
+              type: array
+              items:
+                type: object
+                required: [name, total, used]
+                properties:
+                  name: {type: string}
+                  total: {type: number}
+                  used: {type: number}
+    Drain:
+      type: object
+      required: [state, since, markGone]
+      properties:
+        state: {type: string, enum: [DRAINING, DRAINED]}
+        since: {type: string, format: date-time}
+        markGone: {type: boolean}
+        maxGracePeriodSeconds: {type: number}
+        movingUntil: {type: string, format: date-time}
+        waitsFor: {type: string}
+    DrainRequest:
+      type: object
+      properties:
+        maxGracePeriodSeconds: {type: number}
+        markGone: {type: boolean}
+        deadlineSeconds: {type: number, description: How long services may take to move. The default is 300.}

@@ -1,0 +1,185 @@
+paths:
+  /explain/work/{pluginId}/:
+    parameters:
+      - {name: pluginId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: listPolicyViolations
+      summary: List a plugin's stored workloads that violate the launch policy
+      responses:
+        '200':
+          description: The reasons by workload ID.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [violations]
+                properties:
+                  violations: {$ref: '#/components/schemas/Labels'}
+                  clock:
+                    type: object
+                    description: The scheduler's time, and its warnings about steps of the clock.
+                    required: [nowMillis, warnings]
+                    properties:
+                      nowMillis: {type: integer}
+                      warnings: {type: array, items: {type: string}}
+  /explain/work/{pluginId}/{workloadId}:
+    parameters:
+      - {name: pluginId, in: path, required: true, schema: {type: string}}
+      - {name: workloadId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: explainWork
+      summary: Explain why a scheduler has not launched a workload
+      responses:
+        '200':
+          description: The explanation.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WaitingWork'}}}
+components:
+  schemas:
+    WorkloadExplanation:
+      type: object
+      required: [kind, id, role, status, causes]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        role: {type: string}
+        status: {type: string, description: The status in the list of workloads.}
+        causes:
+          description: The most important cause comes first, and is the workload's message in the lists.
+          type: array
+          items:
+            type: object
+            required: [type, message, fix]
+            properties:
+              type: {type: string, enum: [quota, agent, offers, status]}
+              message: {type: string}
+              fix: {type: string, description: Empty if there is no advice.}
+    OfferExplanation:
+      type: object
+      required: [at, claimants, claimantsInAll, nobody]
+      properties:
+        at: {type: string, format: date-time}
+        claimants: {type: array, items: {$ref: '#/components/schemas/Claimant'}}
+        claimantsInAll: {type: integer}
+        nobody:
+          type: [object, 'null']
+          required: [sentence, quotas]
+          properties:
+            sentence: {type: string}
+            quotas: {type: array, items: {$ref: '#/components/schemas/QuotaUse'}}
+          description: Set if no framework is subscribed to the role.
+    Claimant:
+      description: A framework in one of its roles.
+      type: object
+      required:
+        [frameworkId, role, share, weight, before, wanting, outstanding, agents, offered, refusals, quotas, starved,
+         lately]
+      properties:
+        frameworkId: {type: string}
+        role: {type: string}
+        share: {type: number}
+        weight: {type: number}
+        before: {type: integer}
+        wanting: {type: integer}
+        outstanding: {type: integer}
+        agents: {type: integer}
+        offered: {$ref: '#/components/schemas/AgentVerdicts'}
+        refusals:
+          type: array
+          items:
+            allOf:
+              - {$ref: '#/components/schemas/AgentVerdicts'}
+              - {type: object, required: [rule], properties: {rule: {type: string}}}
+        quotas: {type: array, items: {$ref: '#/components/schemas/QuotaUse'}}
+        starved:
+          type: [object, 'null']
+          required: [role, since, preempted, at, sentence]
+          properties:
+            role: {type: string}
+            since: {type: string, format: date-time}
+            preempted: {type: integer}
+            at: {type: string, format: date-time}
+            sentence: {type: string}
+        lately:
+          type: array
+          items:
+            type: object
+            required: [at, kind, count, sentence]
+            properties:
+              at: {type: string, format: date-time}
+              kind: {type: string}
+              count: {type: integer}
+              sentence: {type: string}
+          description: Recent offers.
+    AgentVerdicts:
+      type: object
+      required: [count, examples]
+      properties:
+        count: {type: integer}
+        examples:
+          type: array
+          items:
+            type: object
+            required: [agentId, hostname, amounts, sentence, advice]
+            properties:
+              agentId: {type: string}
+              hostname: {type: string}
+              amounts: {$ref: '#/components/schemas/Amounts'}
+              sentence: {type: string}
+              advice: {type: array, items: {$ref: '#/components/schemas/Advice'}}
+    Advice:
+      description: A suggested fix. The optional fields depend on the action.
+      type: object
+      required: [action, sentence]
+      properties:
+        action: {type: string}
+        sentence: {type: string}
+        role: {type: string}
+        agentId: {type: string}
+        frameworkId: {type: string}
+        offerId: {type: string}
+        rule: {type: string}
+        resource: {type: string}
+        by: {type: number}
+        until: {type: string, format: date-time}
+        amounts: {$ref: '#/components/schemas/Amounts'}
+        tasks:
+          type: array
+          items:
+            type: object
+            required: [frameworkId, taskId, amounts]
+            properties:
+              frameworkId: {type: string}
+              taskId: {type: string}
+              amounts: {$ref: '#/components/schemas/Amounts'}
+    WaitingWork:
+      type: object
+      required: [id, waiting, role, wants, sentences]
+      properties:
+        id: {type: string}
+        waiting: {type: integer, description: The number of tasks that wait for an offer.}
+        role: {type: string}
+        takes: {type: string, enum: [reserved, unreserved]}
+        frameworkId: {type: string}
+        wants: {$ref: '#/components/schemas/Amounts'}
+        sentences: {type: array, items: {type: string}}
+        secrets: {type: array, items: {type: string}}
+        since: {type: string, format: date-time}
+        offersConsidered: {type: integer}
+        deciders:
+          type: array
+          items:
+            type: object
+            required: [decider, reason, offers, agents]
+            properties:
+              decider: {type: string}
+              reason: {type: string}
+              offers: {type: integer}
+              agents: {type: integer}
+        nearestMiss:
+          type: object
+          required: [agentId, hostname, at, sentence]
+          properties:
+            agentId: {type: string}
+            hostname: {type: string}
+            at: {type: string, format: date-time}
+            sentence: {type: string}

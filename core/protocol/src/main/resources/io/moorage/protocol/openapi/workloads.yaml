@@ -1,0 +1,193 @@
+paths:
+  /workloads/{kind}:
+    parameters:
+      - {name: kind, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: listWorkloads
+      summary: List the workloads of a kind
+      parameters:
+        - {name: role, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The workloads.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadList'}}}
+    post:
+      operationId: submitWorkload
+      summary: Create or update a workload
+      parameters:
+        - {name: dryRun, in: query, description: Only validates the definition., schema: {type: boolean}}
+        - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
+        - {name: replace, in: query, schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadDefinition'}}}
+      responses:
+        '200':
+          description: The workload was updated or validated.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedWorkload'}}}
+        '201':
+          description: The workload was created.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedWorkload'}}}
+  /workloads/{kind}/{workloadId}:
+    parameters:
+      - {name: kind, in: path, required: true, schema: {type: string}}
+      - {name: workloadId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getWorkload
+      summary: Get a workload
+      responses:
+        '200':
+          description: The workload.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadDetail'}}}
+    patch:
+      operationId: scaleWorkload
+      summary: Scale a workload
+      parameters:
+        - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ScaleRequest'}}}}
+      responses:
+        '200':
+          description: The new size.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ScaledWorkload'}}}
+    post:
+      operationId: scaleWorkloadByPost
+      summary: Scale a workload, for clients that cannot send PATCH
+      parameters:
+        - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ScaleRequest'}}}}
+      responses:
+        '200':
+          description: The new size.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ScaledWorkload'}}}
+    delete:
+      operationId: removeWorkload
+      summary: Remove a workload and kill its tasks
+      parameters:
+        - {name: purge, in: query, description: Also deletes its persistent volumes., schema: {type: boolean}}
+      responses:
+        '200':
+          description: The workload is being removed.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadName'}}}
+  /engines/templates/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getEngineTemplate
+      summary: Get a bundled engine template
+      responses:
+        '200':
+          description: The template; docs/workloads/engine-templates.md describes its fields.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, components]
+                properties:
+                  name: {type: string}
+                  components: {type: object, additionalProperties: {type: object, additionalProperties: true}}
+                  endpoints: {$ref: '#/components/schemas/Labels'}
+                  hints: {$ref: '#/components/schemas/Labels'}
+                additionalProperties: true
+components:
+  schemas:
+    WorkloadCatalog:
+      type: object
+      required: [kinds, pages, loading]
+      properties:
+        kinds: {type: array, items: {$ref: '#/components/schemas/WorkloadKind'}}
+        pages: {type: array, items: {$ref: '#/components/schemas/PluginTab'}}
+        loading: {type: boolean, description: True while the lists may be incomplete.}
+    WorkloadKind:
+      type: object
+      required: [name, plugin, frameworkId]
+      properties:
+        name: {type: string}
+        plugin: {type: string}
+        frameworkId: {type: string}
+    PluginTab:
+      type: object
+      required: [plugin, title, path, paths]
+      properties:
+        plugin: {type: string}
+        title: {type: string}
+        path: {type: string}
+        paths: {type: array, items: {type: string}}
+    WorkloadList:
+      type: object
+      required: [workloads]
+      properties:
+        workloads: {type: array, items: {$ref: '#/components/schemas/Workload'}}
+    Workload:
+      type: object
+      required: [kind, id, role, state, message, ready, desired, components, endpoints]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+        role: {type: string}
+        state: {type: string, enum: [WAITING, STARTING, READY, RUNNING, STOPPING, SUCCEEDED, FAILED]}
+        message: {type: string}
+        ready: {type: integer}
+        desired: {type: integer}
+        components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
+        endpoints:
+          type: array
+          items: {type: object, required: [name, address], properties: {name: {type: string}, address: {type: string}}}
+    WorkloadComponent:
+      type: object
+      required: [name, ready, desired, scalable]
+      properties:
+        name: {type: string}
+        ready: {type: integer}
+        desired: {type: integer}
+        scalable: {type: boolean}
+    WorkloadDetail:
+      allOf:
+        - {$ref: '#/components/schemas/Workload'}
+        - type: object
+          required: [hints, tasks, waiting]
+          properties:
+            hints:
+              type: array
+              items:
+                type: object
+                required: [title, command]
+                properties:
+                  title: {type: string}
+                  command: {type: string}
+            tasks:
+              type: array
+              items:
+                type: object
+                required: [id, component, agentId, state]
+                properties:
+                  id: {type: string}
+                  component: {type: string}
+                  agentId: {type: string}
+                  state: {$ref: '#/components/schemas/TaskState'}
+            waiting: {type: array, items: {$ref: '#/components/schemas/WaitingWork'}}
+            definition: {$ref: '#/components/schemas/WorkloadDefinition'}
+    WorkloadDefinition:
+      description: The other fields depend on the kind.
+      type: object
+      properties:
+        kind: {type: string}
+        role: {type: string}
+      additionalProperties: true
+    WorkloadName:
+      type: object
+      required: [kind, id]
+      properties:
+        kind: {type: string}
+        id: {type: string}
+    SubmittedWorkload:
+      allOf:
+        - {$ref: '#/components/schemas/WorkloadName'}
+        - {type: object, required: [created, dryRun], properties: {created: {type: boolean}, dryRun: {type: boolean}}}
+    ScaleRequest:
+      type: object
+      required: [count]
+      properties:
+        component: {type: string, description: Required if several components are scalable.}
+        count: {type: integer}
+    ScaledWorkload:
+      allOf: [{$ref: '#/components/schemas/WorkloadName'}, {$ref: '#/components/schemas/ScaleRequest'}]
