@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The declaration of an HTTP operation. The master derives routing, authorization, forwarding, audit and the OpenAPI
@@ -75,14 +77,24 @@ public record Operation<Q, R>(
                 throw new IllegalArgumentException("Too many values for '%s'.".formatted(path));
             }
             int close = path.indexOf('}', open);
-            var encoded = URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
-            url.append(path, from, open).append(path.charAt(close - 1) == '*' ? encoded.replace("%2F", "/") : encoded);
+            url.append(path, from, open).append(path.charAt(close - 1) == '*' ? encodeSegments(value) : encode(value));
             from = close + 1;
         }
         if (path.indexOf('{', from) >= 0) {
             throw new IllegalArgumentException("Too few values for '%s'.".formatted(path));
         }
         return url.append(path, from, path.length()).toString();
+    }
+
+    private static String encode(String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private static String encodeSegments(String value) {
+        return Stream.of(value.split("/", -1))
+                .filter(segment -> !segment.isEmpty())
+                .map(Operation::encode)
+                .collect(Collectors.joining("/"));
     }
 
     private static final class Draft {

@@ -116,6 +116,10 @@ public final class MasterClient {
         return bare && token.isPresent() && !given().isLocal();
     }
 
+    public Answer send(ApiRequest<?, ?> request) {
+        return ask(request.operation().method(), request.url(), request.body());
+    }
+
     public Answer get(String path) {
         return ask("GET", path, Optional.empty());
     }

@@ -1,5 +1,6 @@
 package io.moorage.cli.command;
 
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
@@ -26,6 +27,18 @@ public abstract class AskingVerb extends Verb {
         // Only a TLS cluster's client can move to another master, and finding it costs a handshake.
         found = Optional.of(client).filter(any -> client.cluster().isPresent());
         return client;
+    }
+
+    /**
+     * Sends the command's main request and returns its response. With {@code -o json} it prints the master's JSON, which
+     * includes the fields of later versions.
+     *
+     * @param failure the first line of the error, such as "Cannot list the quotas."
+     */
+    public <R> R call(ApiRequest<?, R> request, String failure, String remedy) {
+        var answer = master().send(request).orFail(failure, remedy);
+        answer(answer.json());
+        return request.read(answer);
     }
 
     public List<MasterClient> allMasters() {

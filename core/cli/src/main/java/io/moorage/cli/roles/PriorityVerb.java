@@ -1,11 +1,9 @@
 package io.moorage.cli.roles;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
-import java.util.List;
+import io.moorage.protocol.api.RoleApi;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,7 +39,7 @@ public final class PriorityVerb extends RoleVerb {
     private boolean preemptible;
 
     public PriorityVerb(Surroundings surroundings) {
-        super(surroundings, "priority", "priorities", "/moorage/v1/priorities");
+        super(surroundings, "priority");
     }
 
     @Override
@@ -58,30 +56,28 @@ public final class PriorityVerb extends RoleVerb {
     }
 
     private ExitCode list() {
-        List<JsonNode> priorities = listed();
+        var priorities = list(RoleApi.LIST_PRIORITIES, "priorities").priorities();
         if (priorities.isEmpty()) {
             say(
                     "All roles have priority 0 and no tasks are preemptible. Set a priority with 'moor priority set ROLE 10'.");
             return ExitCode.OK;
         }
         var table = new Table("ROLE", "PRIORITY", "PREEMPTIBLE");
-        priorities.forEach(one -> table.row(
-                one.path("role").asText(),
-                one.path("priority").asText(),
-                one.path("preemptible").asBoolean() ? "yes" : "no"));
+        priorities.forEach(
+                one -> table.row(one.role(), Integer.toString(one.priority()), one.preemptible() ? "yes" : "no"));
         say((Object) table);
         return ExitCode.OK;
     }
 
     private ExitCode set(String role, int wanted) {
-        set(role, Json.object().put("priority", wanted).put("preemptible", preemptible));
+        set(RoleApi.SET_PRIORITY, role, new RoleApi.PriorityRequest(wanted, Optional.of(preemptible)));
         say("Role '%s' now has priority %d%s."
                 .formatted(role, wanted, preemptible ? ", and its tasks are preemptible" : ""));
         return ExitCode.OK;
     }
 
     private ExitCode removed(String role) {
-        remove(role);
+        remove(RoleApi.REMOVE_PRIORITY, role);
         say("Role '%s' now inherits its parent's priority.".formatted(role));
         return ExitCode.OK;
     }

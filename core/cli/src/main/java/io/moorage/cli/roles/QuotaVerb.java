@@ -1,13 +1,12 @@
 package io.moorage.cli.roles;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
+import io.moorage.protocol.api.RoleApi;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,7 +52,7 @@ public final class QuotaVerb extends RoleVerb {
     private boolean force;
 
     public QuotaVerb(Surroundings surroundings) {
-        super(surroundings, "quota", "quotas", "/moorage/v1/quota");
+        super(surroundings, "quota");
     }
 
     @Override
@@ -66,27 +65,27 @@ public final class QuotaVerb extends RoleVerb {
     }
 
     private ExitCode list() {
-        List<JsonNode> quotas = listed();
+        var quotas = list(RoleApi.LIST_QUOTAS, "quotas").quotas();
         if (quotas.isEmpty()) {
             say("No quotas are set. Set one with 'moor quota set ROLE --limit cpus=8'.");
             return ExitCode.OK;
         }
         var table = new Table("ROLE", "GUARANTEE", "LIMIT", "CONSUMED", "OFFERED");
-        for (JsonNode quota : quotas) {
+        for (var quota : quotas) {
             table.row(
-                    quota.path("role").asText(),
-                    amounts(quota.path("guarantees")),
-                    amounts(quota.path("limits")),
-                    amounts(quota.path("consumed")),
-                    amounts(quota.path("offered")));
+                    quota.use().role(),
+                    amounts(quota.use().guarantees()),
+                    amounts(quota.use().limits()),
+                    amounts(quota.use().consumed()),
+                    amounts(quota.offered()));
         }
         say((Object) table);
         return ExitCode.OK;
     }
 
-    private static String amounts(JsonNode amounts) {
-        return amounts.propertyStream()
-                .map(entry -> entry.getKey() + "=" + plain(entry.getValue().asDouble()))
+    private static String amounts(Map<String, Double> amounts) {
+        return amounts.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + plain(entry.getValue()))
                 .collect(Collectors.joining(","));
     }
 
@@ -100,18 +99,16 @@ public final class QuotaVerb extends RoleVerb {
             throw wrong(
                     action, "Specify --guarantee, --limit or both.", "%s --limit cpus=8,mem=4096".formatted(wanted));
         }
-        var body = Json.object().put("force", force);
-        var promised = body.putObject("guarantees");
-        guarantees.forEach(promised::put);
-        var most = body.putObject("limits");
-        limits.forEach(most::put);
-        set(wanted, body);
+        set(
+                RoleApi.SET_QUOTA,
+                wanted,
+                new RoleApi.QuotaRequest(Optional.of(guarantees), Optional.of(limits), Optional.of(force)));
         say("Set the quota of role '%s'.".formatted(wanted));
         return ExitCode.OK;
     }
 
     private ExitCode removed(String wanted) {
-        remove(wanted);
+        remove(RoleApi.REMOVE_QUOTA, wanted);
         say("Removed the quota of role '%s'.".formatted(wanted));
         return ExitCode.OK;
     }

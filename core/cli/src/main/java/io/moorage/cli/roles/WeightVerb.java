@@ -1,11 +1,9 @@
 package io.moorage.cli.roles;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Table;
-import java.util.List;
+import io.moorage.protocol.api.RoleApi;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,7 +33,7 @@ public final class WeightVerb extends RoleVerb {
     private Optional<Double> weight = Optional.empty();
 
     public WeightVerb(Surroundings surroundings) {
-        super(surroundings, "weight", "weights", "/moorage/v1/weights");
+        super(surroundings, "weight");
     }
 
     @Override
@@ -50,20 +48,19 @@ public final class WeightVerb extends RoleVerb {
     }
 
     private ExitCode list() {
-        List<JsonNode> weights = listed();
+        var weights = list(RoleApi.LIST_WEIGHTS, "weights").weights();
         if (weights.isEmpty()) {
             say("All roles have weight 1. Set a weight with 'moor weight set ROLE 2'.");
             return ExitCode.OK;
         }
         var table = new Table("ROLE", "WEIGHT");
-        weights.forEach(
-                one -> table.row(one.path("role").asText(), one.path("weight").asText()));
+        weights.forEach(one -> table.row(one.role(), Double.toString(one.weight())));
         say((Object) table);
         return ExitCode.OK;
     }
 
     private ExitCode set(String role, double wanted) {
-        set(role, Json.object().put("weight", wanted));
+        set(RoleApi.SET_WEIGHT, role, new RoleApi.WeightRequest(wanted));
         say("Role '%s' now has weight %s.".formatted(role, wanted));
         return ExitCode.OK;
     }
