@@ -59,7 +59,7 @@ class QuotaVerbTest {
         assertThat(result.output()).isEqualTo("Set the quota of role 'eng/web'.\n");
         assertThat(master.bodies())
                 .containsExactly(
-                        "{\"force\":true,\"guarantees\":{\"cpus\":4.0},\"limits\":{\"cpus\":8.0,\"mem\":1024.0}}");
+                        "{\"guarantees\":{\"cpus\":4.0},\"limits\":{\"cpus\":8.0,\"mem\":1024.0},\"force\":true}");
     }
 
     @Test
