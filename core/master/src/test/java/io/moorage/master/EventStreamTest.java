@@ -96,7 +96,9 @@ class EventStreamTest {
 
             // when, then
             Await.eventually("the stream is cut off", () -> {
-                master.send(HttpRequest.newBuilder(master.uri("/big")).POST(large));
+                for (int i = 0; i < 10; i++) {
+                    master.send(HttpRequest.newBuilder(master.uri("/big")).POST(large));
+                }
                 return master.get("/metrics").body().contains("moorage_event_streams 0");
             });
             assertThat(socket.isConnected()).isTrue();
