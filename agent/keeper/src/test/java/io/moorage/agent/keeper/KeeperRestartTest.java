@@ -240,6 +240,7 @@ class KeeperRestartTest {
         // given: another JVM starts a keeper and a task, and waits
         var classpath = new ArrayList<>(RunningKeeper.classpath());
         classpath.add(RunningKeeper.origin(KeeperStarter.class));
+        classpath.add(RunningKeeper.origin(Await.class));
         Fifo up = Fifo.create(dir.resolve("up"));
         int starter = ByHand.java(dir, classpath, KeeperStarter.class, dir.toString());
         int keeperPid = Integer.parseInt(up.read());
