@@ -105,7 +105,12 @@ public final class Master implements AutoCloseable {
 
     private Master(MasterConfig config, MasterResources resources) {
         this.resources = resources;
-        features = new MasterFeatures(config, resources, this::fail);
+        try {
+            features = new MasterFeatures(config, resources, this::fail);
+        } catch (RuntimeException e) {
+            resources.close();
+            throw e;
+        }
     }
 
     private void run(MasterConfig config, ProcessLog log) throws IOException {

@@ -46,6 +46,8 @@ public final class JsonBody {
                 Answers.refuse(context, 400, "The request body must be a JSON object.");
             } catch (IllegalArgumentException refused) {
                 Answers.refuse(context, 400, String.valueOf(refused.getMessage()));
+            } catch (RuntimeException e) {
+                context.fail(e);
             }
         });
     }
