@@ -17,7 +17,7 @@ final class MesosFlagsPage {
                 "\n",
                 section(FIRST_HEADING, "| Flag | On | Becomes | Notes |", Fate.Taken.class),
                 section("## Accepted with certain values", "| Flag | On | Values | Reason |", Fate.Only.class),
-                section("## Ignored with a warning", "| Flags | On | Reason |", Fate.Idle.class),
+                section("## Ignored, with a warning that gives the reason", "| Flags | On |", Fate.Idle.class),
                 section("## Rejected at the start", "| Flags | On | Reason |", Fate.Refused.class));
     }
 
@@ -34,12 +34,13 @@ final class MesosFlagsPage {
     }
 
     private static String cells(MesosFlag flag) {
-        var handling = switch (flag.fate()) {
-            case Fate.Taken taken -> (taken.partly() ? "part of `%s` | " : "`%s` | ").formatted(taken.flag());
-            case Fate.Only only -> "`" + String.join("`, `", only.values()) + "` | ";
-            case Fate.Idle idle -> "";
-            case Fate.Refused refused -> "";
+        var cells = switch (flag.fate()) {
+            case Fate.Taken taken ->
+                List.of(flag.who(), (taken.partly() ? "part of `%s`" : "`%s`").formatted(taken.flag()), flag.words());
+            case Fate.Only only -> List.of(flag.who(), "`" + String.join("`, `", only.values()) + "`", flag.words());
+            case Fate.Idle idle -> List.of(flag.who());
+            case Fate.Refused refused -> List.of(flag.who(), flag.words());
         };
-        return flag.who() + " | " + handling + flag.words();
+        return String.join(" | ", cells);
     }
 }
