@@ -2,6 +2,7 @@ package io.moorage.cli.secrets;
 
 import io.moorage.api.SecretRules;
 import io.moorage.api.secret.SecretStore;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -9,6 +10,9 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.api.SecretApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +35,6 @@ import picocli.CommandLine.Parameters;
             "rm NAME [--role ROLE]     remove a secret; running tasks keep its value"
         })
 public final class SecretVerb extends AskingVerb {
-    private static final String ROOT = "/moorage/v1/secrets";
     private static final String EXAMPLE = "Example: moor secret set db-password < password.txt";
 
     enum Action {
@@ -65,21 +68,19 @@ public final class SecretVerb extends AskingVerb {
         if (names.size() != (action == Action.list ? 0 : 1)) {
             throw usage("'set' and 'rm' take one name, and 'list' takes none. The value is read from standard input.");
         }
-        var query = role.map(name -> "?role=" + MasterClient.query(name)).orElse("");
         if (action == Action.list) {
-            return list(query);
+            return list();
         }
         var name = names.getFirst();
         SecretRules.nameProblem(name).ifPresent(problem -> {
             throw usage(problem);
         });
-        var path = ROOT + (name.startsWith("/") ? "" : "/") + name + query;
         if (action == Action.set) {
-            master().put(path, Json.object().put("base64", Base64.getEncoder().encodeToString(value())))
-                    .orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.");
-            say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
+var body = new SecretApi.SecretValue(Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(value())));
+master().send(request(SecretApi.SET_SECRET, name).with(body)).orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.");
+say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
         } else {
-            master().delete(path)
+            master().send(request(SecretApi.REMOVE_SECRET, name))
                     .orFail(
                             "Cannot remove secret '%s'.".formatted(name),
                             "Check its name and role with 'moor secret list'.");
@@ -89,25 +90,24 @@ public final class SecretVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private ExitCode list(String query) {
-        var json = master().get(ROOT + query)
-                .orFail("Cannot list the secrets.", "Run 'moor doctor' to diagnose the problem.")
-                .json();
-        answer(json);
-        var table = new Table("NAME", "ROLE", "UPDATED", "STATE");
-        for (var secret : json.path("secrets")) {
-            table.row(
-                    secret.path("name").asText(),
-                    secret.path("role").asText(),
-                    ago(secret.path("updatedAt")),
-                    secret.path("keyAvailable").asBoolean() ? "ok" : "key missing");
-        }
-        if (json.path("secrets").isEmpty()) {
-            say("No secrets. Create one with 'moor secret set NAME'.");
+    private <Q, R> ApiRequest<Q, R> request(Operation<Q, R> operation, String... name) {
+var request = ApiRequest.of(operation, name);
+return role.map(given -> request.query("role", given)).orElse(request);
+}
+
+private ExitCode list() {
+var list = call(request(SecretApi.LIST_SECRETS), "Cannot list the secrets.", "Run 'moor doctor' to diagnose the problem.");
+var table = new Table("NAME", "ROLE", "UPDATED", "STATE");
+for (var secret : list.secrets()) {
+var updated = Words.relative(secret.updatedAt(), now());
+table.row(secret.name(), secret.role(), updated, secret.keyAvailable() ? "ok" : "key missing");
+}
+if (list.secrets().isEmpty()) {
+say("No secrets. Create one with 'moor secret set NAME'.");
         } else {
             say(table);
         }
-        json.path("waiting").findValuesAsText("message").stream().distinct().forEach(this::say);
+        list.waiting().stream().map(SecretApi.SecretWait::message).distinct().forEach(this::say);
         return ExitCode.OK;
     }
 

@@ -11,6 +11,7 @@ import io.moorage.master.identity.Caller;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.JsonBody;
 import io.moorage.master.server.PendingTickets;
@@ -22,6 +23,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,96 +31,67 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The routes that set, list and remove secrets. None returns a value. */
-public record SecretRoutes(Secrets secrets, MasterLoop loop, Authority authority, PendingTickets tickets)
-        implements Feature {
-
-    /** JSON may need six characters for a byte. */
-    private static final int BODY_BYTES_MAX = 7 * SecretStore.VALUE_BYTES_MAX;
-
-    @Override
+public record SecretRoutes(Secrets secrets) implements Feature {
+@Override
     public void mount(Routes routes) {
-        routes.add(SecretApi.LIST_SECRETS, this::list);
-        routes.add(SecretApi.SET_SECRET, this::set);
-        routes.command(SecretApi.REMOVE_SECRET, (call, ticket) -> new Command.RemoveSecret(ticket, id(call.context())));
+        routes.handle(SecretApi.LIST_SECRETS, call -> call.respond(list(call)));
+        routes.handle(SecretApi.SET_SECRET, this::set);
+        routes.command(SecretApi.REMOVE_SECRET, (call, ticket) -> new Command.RemoveSecret(ticket, id(call)));
         secrets.exchange().mount(routes);
     }
 
-    private void list(RoutingContext context) {
-        var published = loop.published();
-        var only = context.queryParam("role");
-        var sight = authority.sight(Caller.of(context));
-        Predicate<Role> shown = role -> sight.role(role) && (only.isEmpty() || only.contains(role.value()));
+    private SecretApi.SecretList list(Call<?, ?> call) {
+var only = call.context().queryParam("role");
+var sight = call.master().authority().sight(call.caller());
+Predicate<Role> shown = role -> sight.role(role) && (only.isEmpty() || only.contains(role.value()));
         var keyIds = secrets.cipher().keys().ids();
-        var stored = published.state().decided().secrets().values().stream()
+        var stored = call.published().state().decided().secrets().values().stream()
                 .filter(secret -> shown.test(secret.id().role()))
                 .sorted(Comparator.comparing(
                         StoredSecret::id,
                         Comparator.comparing(SecretId::role, Role.BY_TREE).thenComparing(SecretId::name)))
-                .map(secret -> json(secret.id().role(), secret.id().name())
-                        .put("updatedAt", secret.updatedAt().toString())
-                        .put("keyAvailable", keyIds.contains(secret.keyId())));
-        var waiting = secrets.resolver().waiting().stream()
+                .map(secret -> new SecretApi.Secret(secret.id().name(), secret.id().role().value(), secret.updatedAt(), keyIds.contains(secret.keyId())));
+var waiting = secrets.resolver().waiting().stream()
                 .filter(wait -> shown.test(wait.role()))
-                .collect(Collectors.groupingBy(
-                        wait -> json(wait.role(), wait.name())
-                                .put("frameworkId", wait.task().frameworkId().value())
-                                .put("message", wait.message()),
-                        Collectors.counting()))
-                .entrySet()
-                .stream()
-                .map(group -> group.getKey().copy().put("tasks", group.getValue()));
-        Answers.json(
-                context,
-                200,
-                new JsonObject()
-                        .put("secrets", new JsonArray(stored.toList()))
-                        .put("waiting", new JsonArray(waiting.toList())));
+                .collect(Collectors.groupingBy(wait -> List.of(wait.role(), wait.name(), wait.task().frameworkId(), wait.message())))
+                .values().stream()
+                .map(same -> {
+                    var wait = same.getFirst();
+                    return new SecretApi.SecretWait(wait.name(), wait.role().value(), wait.task().frameworkId().value(), wait.message(), same.size());
+                });
+        return new SecretApi.SecretList(stored.toList(), waiting.toList());
     }
 
-    private void set(RoutingContext context) {
-        JsonBody.read(context.vertx(), context, BODY_BYTES_MAX, Set.of("value", "base64"), body -> {
-            AuditLog.asked(context, new JsonObject()); // Replaces the body, before anything can fail.
-            var secret = secrets.cipher().encrypt(id(context), value(body), Instant.now());
-            var eventLoop = context.vertx().getOrCreateContext();
-            secrets.exchange()
-                    .shareCurrent()
-                    .onComplete(shared -> eventLoop.runOnContext(nothing -> tickets.submit(
-                            context, ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
-        });
+    private void set(Call<SecretApi.SecretValue, ?> call) {
+        var secret = secrets.cipher().encrypt(id(call), value(call.body()), Instant.now());
+        var eventLoop = call.master().vertx().getOrCreateContext();
+        secrets.exchange().shareCurrent().onComplete(shared -> eventLoop.runOnContext(nothing -> call.submit(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
     }
 
     /** Reads the role and name, and records them for the audit log. A token with one role implies that role. */
-    private static SecretId id(RoutingContext context) {
-        var own = Caller.of(context).roles();
-        var role = context.queryParam("role").stream()
-                .findFirst()
-                .map(Role::new)
-                .orElse(own.size() == 1 ? own.getFirst() : Role.DEFAULT);
-        var id = new SecretId(role, Objects.requireNonNullElse(context.pathParam("*"), ""));
-        AuditLog.asked(context, json(role, id.name()));
+    private static SecretId id(Call<?, ?> call) {
+        var own = call.caller().roles();
+        var role = call.query("role").map(Role::new).orElse(own.size() == 1 ? own.getFirst() : Role.DEFAULT);
+        var id = new SecretId(role, call.parameter("name"));
+        AuditLog.asked(call.context(), JsonObject.of("name", id.name(), "role", role.value()));
         return id;
     }
 
-    private static Blob value(JsonObject body) {
-        if (body.size() != 1 || !(body.iterator().next().getValue() instanceof String text)) {
+    private static Blob value(SecretApi.SecretValue body) {
+        if (body.value().isPresent() == body.base64().isPresent()) {
             throw new IllegalArgumentException("The request body must have one string, either 'value' or 'base64'.");
         }
         Blob value;
         try {
-            value = body.containsKey("value")
-                    ? Blob.utf8(text)
-                    : Blob.of(Base64.getDecoder().decode(text));
+            value = body.value().map(Blob::utf8).orElseGet(() -> Blob.of(Base64.getDecoder().decode(body.base64().orElseThrow())));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Field 'base64' is not valid base64.", e);
         }
-        if (value.length() == 0 || value.length() > SecretStore.VALUE_BYTES_MAX) {
+if (value.length() == 0 || value.length() > SecretStore.VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "The value must have 1 to %d bytes.".formatted(SecretStore.VALUE_BYTES_MAX));
         }
         return value;
     }
 
-    private static JsonObject json(Role role, String name) {
-        return new JsonObject().put("name", name).put("role", role.value());
     }
-}

@@ -5,22 +5,30 @@ import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
+import io.moorage.protocol.Confidential;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** Secrets. No operation returns a value. */
 public final class SecretApi {
-    public static final Operation<Empty, Void> LIST_SECRETS = Operation.get(
+    /** A value has at most 64 KiB, and JSON may need six characters for a byte. */
+    private static final int BODY_BYTES_MAX = 7 * 64 * 1024;
+
+    public static final Operation<Empty, SecretList> LIST_SECRETS = Operation.get(
                     "/secrets", READ, "List the secrets, without their values")
             .needs(LEADER)
             .with(Parameter.text("role", ""))
-            .returns(200, "The secrets, and the launches that wait for one.", schema("SecretList"));
+            .returns(200, "The secrets, and the launches that wait for one.", SecretList.class);
 
-    public static final Operation<Void, Empty> SET_SECRET = Operation.put(
+    public static final Operation<SecretValue, Empty> SET_SECRET = Operation.put(
                     "/secrets/{name*}", WRITE, "Create or replace a secret")
             .with(Parameter.text("role", ""))
-            .accepts(schema("SecretValue"))
+            .accepts(SecretValue.class, BODY_BYTES_MAX)
             .commits();
 
     public static final Operation<Empty, Empty> REMOVE_SECRET = Operation.delete(
@@ -28,6 +36,14 @@ public final class SecretApi {
             .with(Parameter.text("role", ""))
             .accepts(Empty.class)
             .commits();
+
+    public record SecretList(List<Secret> secrets, List<SecretWait> waiting) {}
+
+    public record Secret(String name, String role, Instant updatedAt, boolean keyAvailable) {}
+
+    public record SecretWait(String name, String role, String frameworkId, String message, int tasks) {}
+
+    public record SecretValue(@Field("Required unless `base64` is given.") Optional<String> value, Optional<String> base64) implements Confidential {}
 
     private SecretApi() {}
 }

@@ -6,19 +6,31 @@ import static io.moorage.protocol.Permission.WRITE;
 
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.json.Field;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** Access tokens. */
 public final class TokenApi {
-    public static final Operation<Empty, Void> LIST_TOKENS = Operation.get("/tokens", READ, "List the access tokens")
-            .returns(200, "The tokens that the caller may revoke.", schema("TokenList"));
+    public static final Operation<Empty, TokenList> LIST_TOKENS = Operation.get("/tokens", READ, "List the access tokens")
+            .returns(200, "The tokens that the caller may revoke.", TokenList.class);
 
-    public static final Operation<Void, Void> CREATE_TOKEN = Operation.post("/tokens", WRITE, "Create an access token")
-            .accepts(schema("TokenRequest"))
-            .returns(200, "The only response that contains the token itself.", schema("CreatedToken"));
+    public static final Operation<TokenRequest, CreatedToken> CREATE_TOKEN = Operation.post("/tokens", WRITE, "Create an access token")
+            .accepts(TokenRequest.class)
+            .returns(200, "The only response that contains the token itself.", CreatedToken.class);
 
     public static final Operation<Empty, Empty> REVOKE_TOKEN = Operation.delete(
                     "/tokens/{tokenId}", WRITE, "Revoke an access token")
             .commits();
+
+    public record TokenList(List<Token> tokens) {}
+
+    public record Token(String id, String principal, List<String> roles, boolean readOnly, Instant issuedAt, Instant expiresAt) {}
+
+    public record TokenRequest(String principal, @Field("A fraction is ignored.") Number ttlSeconds, Optional<Boolean> readOnly, Optional<List<String>> roles) {}
+
+    public record CreatedToken(@Field(inline = true) Token details, String token) {}
 
     private TokenApi() {}
 }

@@ -2,6 +2,7 @@ package io.moorage.server.tokens;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -12,6 +13,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.text.Table;
+import io.moorage.protocol.api.TokenApi;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -38,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
         })
 public final class TokenVerb extends AskingVerb {
-    private static final String ROOT = "/moorage/v1/tokens";
+    private static final ApiRequest<?, TokenApi.TokenList> LIST = ApiRequest.of(TokenApi.LIST_TOKENS);
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
@@ -93,15 +95,15 @@ public final class TokenVerb extends AskingVerb {
     }
 
     /** As who one is, and if that is not enough, as the owner of the master's secret. */
-    private Answer ask(Function<MasterClient, Answer> question) {
+    private Answer ask(ApiRequest<?, ?> request) {
         var master = master();
-        var answer = question.apply(master);
+        var answer = master.send(request);
         if (answer.status() != UNAUTHORIZED && answer.status() != FORBIDDEN) {
             return answer;
         }
         try {
             return OwnerToken.make(secret.or(() -> ofCluster(master)), surroundings())
-                    .map(token -> question.apply(master.bearing(token)))
+                    .map(token -> master.bearing(token).send(request))
                     .orElse(answer);
         } catch (IOException unusable) {
             throw FailedException.refused(
@@ -129,15 +131,10 @@ public final class TokenVerb extends AskingVerb {
 
     private ExitCode create() {
         var principal = named("create", "moor token create ann --ttl 12h");
-        var body = Json.object()
-                .put("principal", principal)
-                .put("ttlSeconds", Ttl.parse(ttl).toSeconds())
-                .put("readOnly", readOnly);
-        var within = body.putArray("roles");
-        roles.forEach(within::add);
-        var answer = ask(master -> master.post(ROOT, Optional.of(body)))
-                .orFail("Cannot create the token.", "Run 'moor help token' for usage.");
-        var token = answer.json().path("token").asText();
+        var request = ApiRequest.of(TokenApi.CREATE_TOKEN).with(new TokenApi.TokenRequest(principal, Ttl.parse(ttl).toSeconds(), Optional.of(readOnly), Optional.of(roles)));
+        var answer = ask(request).orFail("Cannot create the token.", "Run 'moor help token' for usage.");
+        var created = request.read(answer);
+        var token = created.token();
         if (save) {
             var master = master().bearing(token);
             var file = Credential.save(master, token, surroundings());
@@ -147,7 +144,7 @@ public final class TokenVerb extends AskingVerb {
                             principal,
                             file,
                             master.cluster().isPresent() ? "all masters of this cluster" : master.address(),
-                            answer.json().path("expiresAt").asText()));
+                            created.details().expiresAt()));
             return ExitCode.OK;
         }
         answer(answer.json());
@@ -156,25 +153,22 @@ public final class TokenVerb extends AskingVerb {
     }
 
     private ExitCode list() {
-        var answer = ask(master -> master.get(ROOT))
+        var answer = ask(LIST)
                 .orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
-        var tokens = Json.elements(answer.json().path("tokens"));
+        var tokens = LIST.read(answer).tokens();
         if (tokens.isEmpty()) {
             say("No tokens. Create one with 'moor token create NAME'.");
             return ExitCode.OK;
         }
         var table = new Table("ID", "NAME", "ROLES", "ACCESS", "EXPIRES");
         for (var token : tokens) {
-            var confined = Json.elements(token.path("roles")).stream()
-                    .map(JsonNode::asText)
-                    .toList();
             table.row(
-                    token.path("id").asText(),
-                    token.path("principal").asText(),
-                    confined.isEmpty() ? "all" : String.join(",", confined),
-                    token.path("readOnly").asBoolean() ? "read-only" : "read-write",
-                    token.path("expiresAt").asText());
+                    token.id(),
+                    token.principal(),
+                    token.roles().isEmpty() ? "all" : String.join(",", token.roles()),
+                    token.readOnly() ? "read-only" : "read-write",
+                    token.expiresAt().toString());
         }
         say((Object) table);
         return ExitCode.OK;
@@ -182,12 +176,12 @@ public final class TokenVerb extends AskingVerb {
 
     private ExitCode revoke() {
         var wanted = named("revoke", "moor token revoke ann");
-        var known = ask(master -> master.get(ROOT))
+        var known = ask(LIST)
                 .orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
-        var ids = Json.elements(known.json().path("tokens")).stream()
-                .filter(token -> wanted.equals(token.path("id").asText())
-                        || wanted.equals(token.path("principal").asText()))
-                .map(token -> token.path("id").asText())
+        var ids = LIST.read(known).tokens().stream()
+                .filter(token -> wanted.equals(token.id())
+                        || wanted.equals(token.principal()))
+                .map(TokenApi.Token::id)
                 .toList();
         if (ids.isEmpty()) {
             throw FailedException.refused(
@@ -196,7 +190,7 @@ public final class TokenVerb extends AskingVerb {
                     "List valid tokens with 'moor token list'.");
         }
         for (var id : ids) {
-            ask(master -> master.delete(ROOT + MasterClient.path(id)))
+            ask(ApiRequest.of(TokenApi.REVOKE_TOKEN, id))
                     .orFail(
                             "Cannot revoke token '%s'.".formatted(id),
                             "List the remaining tokens with 'moor token list'.");
