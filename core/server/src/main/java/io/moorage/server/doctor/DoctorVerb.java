@@ -13,6 +13,8 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.protocol.api.PluginApi;
+import io.moorage.protocol.json.RecordReader;
 import io.moorage.server.backup.RestoreVerb;
 import io.moorage.server.plugins.PluginTables;
 import java.util.ArrayList;
@@ -90,7 +92,7 @@ public final class DoctorVerb extends AskingVerb {
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
             String state = plugin.path("state").asText("").toLowerCase(Locale.ROOT);
-            String sentence = "'%s' is %s.".formatted(PluginTables.name(plugin), state);
+            String sentence = "'%s' is %s.".formatted(RecordReader.RESPONSE.read(plugin, PluginApi.Plugin.class).name(), state);
             if (List.of("running", "standby").contains(state)) {
                 good("plugin", sentence);
                 policyViolations(master, plugin.path("id").asText());
@@ -105,7 +107,7 @@ public final class DoctorVerb extends AskingVerb {
                         "plugin",
                         "'%s' on %s: %s"
                                 .formatted(
-                                        PluginTables.name(plugin),
+                                        RecordReader.RESPONSE.read(plugin, PluginApi.Plugin.class).name(),
                                         plugin.path("hostname").asText(),
                                         plugin.path("reason").asText()));
             }

@@ -6,6 +6,7 @@ import io.moorage.agent.daemon.plugins.RequestSpool.Action;
 import io.moorage.agent.daemon.plugins.RequestSpool.Request;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -13,6 +14,8 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Words;
 import io.moorage.hosting.SettingChanges;
+import io.moorage.protocol.api.PluginApi;
+import io.moorage.protocol.api.WorkloadApi;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -24,8 +27,6 @@ import java.util.regex.Pattern;
 
 /** Installs, restarts and removes a plugin on the master, on this host's agents, or on both. */
 public final class PluginChanges {
-    public static final String ROUTE = "/moorage/v1/plugins";
-
     private static final String REMEDY = "Check the plugins with 'moor plugin list'.";
     private static final Pattern FAILED_ACTION =
             Pattern.compile("^(?:Cannot (?:install|\\w+ plugin) '[^']*': )+([a-z]?)");
@@ -91,29 +92,21 @@ public final class PluginChanges {
     private JsonNode installOnMaster(Path file, SettingChanges settings, String failure) {
         var client = master.get();
         var copied = OperatorZips.of(client.address(), data, surroundings).copy(file);
-        var response = client.post(
-                ROUTE, Optional.of(body(settings).put("file", copied.name()).put("sha256", copied.sha256())));
-        if (!response.ok() && !response.unavailable()) {
+        var request = ApiRequest.of(PluginApi.INSTALL_PLUGIN).with(new PluginApi.InstallRequest(copied.name(), copied.sha256(), patch(settings)));
+var response = client.send(request);
+if (!response.ok() && !response.unavailable()) {
             copied.undo();
         }
-        var plugin = checked(response, failure, REMEDY);
-        var paths = Json.elements(plugin.path("paths")).stream()
-                .map(JsonNode::asText)
-                .toList();
-        print.accept("%s %s is running, SHA-256 %s."
-                .formatted(
-                        plugin.path("id").asText(),
-                        plugin.path("version").asText(),
-                        plugin.path("sha256").asText()));
-        print.accept("Framework: '%s'. HTTP paths: %s."
-                .formatted(plugin.path("framework").asText(), paths.isEmpty() ? "none" : String.join(", ", paths)));
-        printKinds(client, plugin.path("id").asText());
-        return plugin;
-    }
+        var plugin = request.read(checked(response, failure, REMEDY));
+print.accept("%s %s is running, SHA-256 %s.".formatted(plugin.id(), plugin.version(), plugin.sha256()));
+print.accept("Framework: '%s'. HTTP paths: %s.".formatted(plugin.framework(), plugin.paths().isEmpty() ? "none" : String.join(", ", plugin.paths())));
+printKinds(client, plugin.id());
+return response.json();
+}
 
-    /** A master of 0.1 has no such route, and its response names no kinds. */
+/** A master of 0.1 has no such route, and its response names no kinds. */
     private void printKinds(MasterClient client, String id) {
-        var kinds = Json.elements(client.get("/moorage/v1/workloads").json().path("kinds")).stream()
+        var kinds = Json.elements(client.get(WorkloadApi.LIST_WORKLOAD_KINDS.url()).json().path("kinds")).stream()
                 .filter(kind -> kind.path("plugin").asText().equals(id))
                 .map(kind -> kind.path("name").asText())
                 .toList();
@@ -133,7 +126,7 @@ public final class PluginChanges {
                     .formatted(id, Words.count(done.size(), "agent")));
         }
         if (onMaster || done.isEmpty()) {
-            merge(output, checked(master.get().delete(ROUTE + MasterClient.path(id)), failure));
+            merge(output, checked(master.get().send(ApiRequest.of(PluginApi.REMOVE_PLUGIN, id)), failure).json());
             print.accept("Removed plugin '%s'.".formatted(id));
         }
         return output;
@@ -155,19 +148,12 @@ public final class PluginChanges {
             printProblems(done);
         }
         if (onMaster || done.isEmpty()) {
-            var body = body(settings);
-            outOfProcess.ifPresent(outside -> body.put("out_of_process", outside));
-            var plugin =
-                    checked(master.get().post(ROUTE + MasterClient.path(id) + "/restart", Optional.of(body)), failure);
-            print.accept("Restarted %s %s%s."
-                    .formatted(
-                            id,
-                            plugin.path("version").asText(),
-                            plugin.path("out_of_process").asBoolean()
-                                    ? " in " + plugin.path("place").asText()
-                                    : ""));
-            merge(output, plugin);
-        }
+            var request = ApiRequest.of(PluginApi.RESTART_PLUGIN, id).with(new PluginApi.RestartRequest(patch(settings), outOfProcess));
+var response = checked(master.get().send(request), failure);
+var plugin = request.read(response);
+print.accept("Restarted %s %s%s.".formatted(id, plugin.version(), plugin.outOfProcess() ? " in " + plugin.place() : ""));
+merge(output, response.json());
+}
         return output;
     }
 
@@ -189,7 +175,7 @@ public final class PluginChanges {
         return agents.directories().isEmpty() || OperatorZips.hasPlugin(agents.data(), id);
     }
 
-    private static JsonNode checked(Answer response, String failure) {
+    private static Answer checked(Answer response, String failure) {
         return checked(
                 response,
                 failure,
@@ -199,9 +185,9 @@ public final class PluginChanges {
     }
 
     /** The master's message starts with the failed action, which {@code failure} already names. */
-    private static JsonNode checked(Answer response, String failure, String remedy) {
+    private static Answer checked(Answer response, String failure, String remedy) {
         try {
-            return response.orFail(failure, remedy).json();
+            return response.orFail(failure, remedy);
         } catch (FailedException e) {
             var cause = FAILED_ACTION
                     .matcher(e.why())
@@ -219,15 +205,14 @@ public final class PluginChanges {
     }
 
     /** Omits empty settings, which a master of the first release would reject. */
-    private static ObjectNode body(SettingChanges settings) {
-        var body = Json.object();
-        settings.unset().forEach(key -> body.withObjectProperty("settings").putNull(key));
-        settings.set()
-                .forEach((key, value) -> body.withObjectProperty("settings").put(key, value));
-        return body;
-    }
+    private static Optional<JsonNode> patch(SettingChanges settings) {
+var patch = Json.object();
+settings.unset().forEach(patch::putNull);
+settings.set().forEach(patch::put);
+return patch.isEmpty() ? Optional.empty() : Optional.of(patch);
+}
 
-    private static ObjectNode json(Map<Path, AgentPluginStatus> done) {
+private static ObjectNode json(Map<Path, AgentPluginStatus> done) {
         var output = Json.object();
         done.forEach((agent, plugin) -> output.put("id", plugin.id())
                 .withArrayProperty("agents")

@@ -3,6 +3,7 @@ package io.moorage.server.plugins;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.text.Table;
+import io.moorage.protocol.api.PluginApi;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,82 +16,68 @@ public final class PluginTables {
     private PluginTables() {}
 
     /** Returns the non-empty tables for a response of the plugins route. */
-    public static List<Table> of(JsonNode response) {
-        var onMaster = Json.elements(response.isArray() ? response : response.path("plugins"));
-        var onAgents = Json.elements(response.path("agent_plugins"));
-        var tables = new ArrayList<Table>();
+    public static List<Table> of(PluginApi.PluginList response) {
+        var onMaster = response.plugins();
+var onAgents = response.agentPlugins();
+var tables = new ArrayList<Table>();
         if (!onMaster.isEmpty()) {
             tables.add(master(onMaster));
         }
         if (!onAgents.isEmpty()) {
             tables.add(agents(onAgents));
         }
-        if (onMaster.stream().anyMatch(plugin -> !plugin.path("stops").isEmpty())) {
+        if (onMaster.stream().anyMatch(plugin -> !plugin.stops().isEmpty())) {
             tables.add(stops(onMaster));
         }
         return tables;
     }
 
-    /** Returns a plugin's ID, or its file name if the zip is unreadable. */
-    public static String name(JsonNode plugin) {
-        var id = plugin.path("id").asText();
-        return id.isEmpty()
-                ? String.valueOf(Path.of(plugin.path("source").asText()).getFileName())
-                : id;
-    }
-
-    private static Table master(List<JsonNode> plugins) {
+    private static Table master(List<PluginApi.Plugin> plugins) {
         var table = new Table("PLUGIN", "VERSION", "STATE", "RUNS IN", "SHA-256", "FRAMEWORK", "ERRORS", "REASON");
         for (var plugin : plugins) {
             table.row(
-                    name(plugin),
-                    plugin.path("version").asText(),
-                    state(plugin),
-                    plugin.path("place").asText("master"),
-                    hash(plugin),
-                    plugin.path("framework").asText(""),
-                    plugin.path("errors").asText("0"),
-                    plugin.path("reason").asText(""));
+                    plugin.name(),
+                    plugin.version(),
+                    plugin.state().toLowerCase(Locale.ROOT),
+                    plugin.place().isEmpty() ? "master" : plugin.place(),
+                    hash(plugin.sha256()),
+                    plugin.framework(),
+                    String.valueOf(plugin.errors()),
+                    plugin.reason());
         }
         return table;
     }
 
-    private static Table agents(List<JsonNode> plugins) {
+    private static Table agents(List<PluginApi.PluginOnAgent> plugins) {
         var table = new Table("AGENT PLUGIN", "VERSION", "STATE", "AGENT", "HOST", "SHA-256", "PROVIDES", "REASON");
-        for (var plugin : plugins) {
-            var agent = plugin.path("agent").asText();
-            table.row(
-                    name(plugin),
-                    plugin.path("version").asText(),
-                    state(plugin),
-                    agent.substring(agent.lastIndexOf('-') + 1),
-                    plugin.path("hostname").asText(),
-                    hash(plugin),
-                    plugin.path("provides").asText(),
-                    plugin.path("reason").asText());
+        for (var entry : plugins) {
+var plugin = entry.plugin();
+table.row(plugin.id(),
+                    plugin.version(),
+                    plugin.state().toLowerCase(Locale.ROOT),
+                    entry.agent().substring(entry.agent().lastIndexOf('-') + 1),
+                    entry.hostname(),
+                    hash(plugin.sha256()),
+                    plugin.provides(),
+                    plugin.reason());
         }
         return table;
     }
 
-    private static Table stops(List<JsonNode> plugins) {
+    private static Table stops(List<PluginApi.Plugin> plugins) {
         var table = new Table("STOPPED AT", "PLUGIN", "REASON");
         for (var plugin : plugins) {
-            for (var stop : plugin.path("stops")) {
+            for (var stop : plugin.stops()) {
                 table.row(
-                        stop.path("at").asText(),
-                        name(plugin),
-                        stop.path("reason").asText());
+                        stop.at().toString(),
+                        plugin.name(),
+                        stop.reason());
             }
         }
         return table;
     }
 
-    private static String state(JsonNode plugin) {
-        return plugin.path("state").asText().toLowerCase(Locale.ROOT);
-    }
-
-    private static String hash(JsonNode plugin) {
-        var sha256 = plugin.path("sha256").asText("");
-        return sha256.substring(0, Math.min(HASH_DIGITS, sha256.length()));
+    private static String hash(String sha256) {
+return sha256.substring(0, Math.min(HASH_DIGITS, sha256.length()));
     }
 }

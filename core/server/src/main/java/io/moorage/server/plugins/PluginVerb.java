@@ -1,5 +1,6 @@
 package io.moorage.server.plugins;
 
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -7,6 +8,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.hosting.SettingChanges;
+import io.moorage.protocol.api.PluginApi;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -152,11 +154,8 @@ public final class PluginVerb extends AskingVerb {
     }
 
     private void list() {
-        var plugins = master().get(PluginChanges.ROUTE)
-                .orFail("Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.")
-                .json();
-        answer(plugins);
-        var tables = PluginTables.of(plugins);
+        var plugins = call(ApiRequest.of(PluginApi.LIST_PLUGINS), "Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.");
+var tables = PluginTables.of(plugins);
         if (tables.isEmpty()) {
             say("No plugins are installed. Install one with 'moor plugin install FILE'.");
         } else {

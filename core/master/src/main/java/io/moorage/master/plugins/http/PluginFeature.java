@@ -68,7 +68,7 @@ public final class PluginFeature implements Feature {
                 context -> WebSockets.accept(context, "scheduler host", links.open(), links::accept));
         routes.add(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
         routes.handle(StatusApi.GET_ALLOCATOR, call -> Answers.json(call.context(), 200, allocator()));
-        new PluginRoutes(master.vertx(), master.loop(), host, master.authority()).mount(routes);
+        new PluginRoutes(host).mount(routes);
         replication.ifPresent(zips -> zips.start(routes));
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.plugins.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.identity.Authority;
@@ -9,6 +10,7 @@ import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.status.PluginActionException;
 import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.master.server.Answers;
+import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HoldGuard;
 import io.moorage.master.server.JsonBody;
@@ -23,6 +25,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,140 +34,70 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The routes that list plugins, and install, remove and restart them. A change is answered once it is committed and done. */
-final class PluginRoutes implements Feature {
+record PluginRoutes(PluginHost plugins) implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(PluginRoutes.class);
-    private static final String OUT_OF_PROCESS = "out_of_process";
-    private static final String SETTINGS = "settings";
-
-    private final Vertx vertx;
-    private final MasterLoop loop;
-    private final PluginHost plugins;
-    private final Authority authority;
-
-    PluginRoutes(Vertx vertx, MasterLoop loop, PluginHost plugins, Authority authority) {
-        this.vertx = vertx;
-        this.loop = loop;
-        this.plugins = plugins;
-        this.authority = authority;
-    }
-
+    
     @Override
     public void mount(Routes routes) {
-        routes.add(PluginApi.LIST_PLUGINS, this::list);
-        routes.add(PluginApi.INSTALL_PLUGIN, this::install);
-        routes.add(PluginApi.REMOVE_PLUGIN, this::remove);
-        routes.add(PluginApi.RESTART_PLUGIN, this::restart);
-    }
-
-    /** Those whose work one may see. */
-    private void list(RoutingContext context) {
-        var caller = Caller.of(context);
-        var list = new JsonArray();
-        plugins.list().stream()
-                .filter(plugin -> authority.seesPlugin(caller, plugin.id()))
-                .forEach(plugin -> list.add(json(plugin)));
-        Answers.json(
-                context,
-                200,
-                new JsonObject()
-                        .put("plugins", list)
-                        .put(
-                                "agent_plugins",
-                                "false".equals(context.request().getParam("agents"))
-                                        ? new JsonArray()
-                                        : AgentPluginsJson.of(loop.published().state())));
-    }
-
-    static JsonObject json(PluginStatus plugin) {
-        return new JsonObject()
-                .put("id", plugin.id())
-                .put("version", plugin.version())
-                .put("source", plugin.source())
-                .put("bundled", plugin.bundled())
-                .put("sha256", plugin.sha256())
-                .put(OUT_OF_PROCESS, plugin.outOfProcess())
-                .put("place", plugin.place())
-                .put("state", plugin.state().name())
-                .put("reason", plugin.reason())
-                .put("paths", new JsonArray(plugin.paths()))
-                .put("framework", plugin.frameworkName())
-                .put("errors", plugin.errors())
-                .put("mailbox", plugin.mailbox())
-                .put(
-                        "stops",
-                        new JsonArray(
-                                plugin.stops().stream().map(PluginRoutes::json).toList()));
-    }
-
-    private static JsonObject json(PluginStatus.Stop stop) {
-        return new JsonObject().put("at", stop.at().toString()).put("reason", stop.reason());
-    }
-
-    private void install(RoutingContext context) {
-        JsonBody.read(vertx, context, Set.of("file", "sha256", SETTINGS), body -> {
-            if (body.getValue("file") instanceof String file && body.getValue("sha256") instanceof String sha256) {
-                answer(context, plugins.install(file, sha256, changes(body)));
-            } else {
-                Answers.refuse(
-                        context,
-                        400,
-                        "The request body must be {\"file\": NAME, \"sha256\": DIGITS}, giving a zip in the master's DATA/plugins and its SHA-256.");
+        routes.handle(PluginApi.LIST_PLUGINS, call -> call.respond(list(call)));
+        routes.handle(PluginApi.INSTALL_PLUGIN, call -> {
+            var body = call.body();
+            respond(call, plugins.install(body.file(), body.sha256(), changes(body.settings())));
+        });
+        routes.handle(PluginApi.REMOVE_PLUGIN, call -> {
+            if (!HoldGuard.rejects(call.context(), call.master().loop())) {
+                respond(call, plugins.remove(new PluginId(call.parameter("pluginId"))));
             }
+        });
+        routes.handle(PluginApi.RESTART_PLUGIN, call -> {
+            var id = new PluginId(call.parameter("pluginId"));
+            respond(call, plugins.restart(id, call.body().outOfProcess(), changes(call.body().settings())));
         });
     }
 
-    private void remove(RoutingContext context) {
-        if (HoldGuard.rejects(context, loop)) {
-            return;
-        }
-        answer(context, plugins.remove(new PluginId(context.pathParam("pluginId"))));
+    /** Returns the plugins whose work the caller may see. */
+    private PluginApi.PluginList list(Call<?, ?> call) {
+        var visible = plugins.list().stream()
+                .filter(plugin -> call.master().authority().seesPlugin(call.caller(), plugin.id()))
+                .map(PluginRoutes::describe);
+        boolean agents = !call.query("agents").orElse("").equals("false");
+        return new PluginApi.PluginList(visible.toList(), agents ? AgentPluginsJson.of(call.published().state()) : List.of());
     }
 
-    private void restart(RoutingContext context) {
-        var id = new PluginId(context.pathParam("pluginId"));
-        JsonBody.read(vertx, context, Set.of(OUT_OF_PROCESS, SETTINGS), body -> {
-            if (!(body.getValue(OUT_OF_PROCESS, false) instanceof Boolean outOfProcess)) {
-                Answers.refuse(context, 400, "'out_of_process' must be true or false.");
-            } else {
-                answer(
-                        context,
-                        plugins.restart(
-                                id,
-                                Optional.of(outOfProcess).filter(said -> body.containsKey(OUT_OF_PROCESS)),
-                                changes(body)));
-            }
-        });
+    private static PluginApi.Plugin describe(PluginStatus plugin) {
+        var stops = plugin.stops().stream().map(stop -> new PluginApi.PluginStop(stop.at(), stop.reason()));
+        return new PluginApi.Plugin(plugin.id(), plugin.version(), plugin.source(), plugin.bundled(), plugin.sha256(), plugin.outOfProcess(),
+            plugin.place(), plugin.state().name(), plugin.reason(), plugin.paths(), plugin.frameworkName(), plugin.errors(), plugin.mailbox(), stops.toList());
     }
 
     /** Reads the settings as a JSON merge patch: null deletes a stored value. */
-    private static SettingChanges changes(JsonObject body) {
-        if (!(body.getValue(SETTINGS, new JsonObject()) instanceof JsonObject settings)) {
+    private static SettingChanges changes(Optional<JsonNode> settings) {
+        if (!settings.map(JsonNode::isObject).orElse(true)) {
             throw new IllegalArgumentException("'settings' must be an object.");
         }
         var set = new HashMap<String, String>();
         var unset = new HashSet<String>();
-        for (var key : settings.fieldNames()) {
-            switch (settings.getValue(key)) {
-                case null -> unset.add(key);
-                case String text -> set.put(key, text);
+        settings.ifPresent(patch -> patch.forEachEntry((key, value) -> {
+            switch (value.getNodeType()) {
+                case NULL -> unset.add(key);
+                case STRING -> set.put(key, value.asText());
                 default ->
                     throw new IllegalArgumentException(
                             "Setting '%s' must be a string, or null to delete it.".formatted(key));
             }
-        }
+        }));
         return new SettingChanges(set, unset);
     }
 
-    private void answer(RoutingContext context, CompletableFuture<PluginStatus> asked) {
-        var own = vertx.getOrCreateContext();
-        asked.whenComplete((status, error) -> own.runOnContext(nothing -> {
+    private static void respond(Call<?, PluginApi.Plugin> call, CompletableFuture<PluginStatus> change) {
+        var eventLoop = call.master().vertx().getOrCreateContext();
+        change.whenComplete((status, error) -> eventLoop.runOnContext(nothing -> {
             if (error != null) {
-                refuse(context, error);
+                refuse(call.context(), error);
             } else {
-                context.response()
-                        .putHeader(
-                                Sequence.HEADER, Sequence.of(loop.published()).toString());
-                Answers.json(context, 200, json(status));
+                var sequence = Sequence.of(call.master().loop().published());
+                call.context().response().putHeader(Sequence.HEADER, sequence.toString());
+                call.respond(describe(status));
             }
         }));
     }
