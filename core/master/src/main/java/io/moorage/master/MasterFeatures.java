@@ -212,7 +212,7 @@ final class MasterFeatures implements LoopOutlet {
                 replication.changes(),
                 workloads,
                 plugins.host(),
-                membership::json,
+                membership::masters,
                 authority,
                 excluded);
         return List.of(

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.protocol.api.MembershipApi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class MasterSearch {
     static List<String> members(MasterClient master) {
         try {
             return master
-                    .send("GET", "/moorage/v1/masters", MEMBERS_TIMEOUT)
+                    .send("GET", MembershipApi.LIST_MASTERS.url(), MEMBERS_TIMEOUT)
                     .json()
                     .path("masters")
                     .findValuesAsText("address")

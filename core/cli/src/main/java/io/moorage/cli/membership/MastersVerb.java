@@ -1,6 +1,8 @@
 package io.moorage.cli.membership;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -11,6 +13,8 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.api.MembershipApi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "remove HOST:PORT...   remove masters, running or not"
         })
 public final class MastersVerb extends AskingVerb {
-    private static final String PATH = "/moorage/v1/masters";
+    private static final ApiRequest<?, MembershipApi.MasterList> LIST = ApiRequest.of(MembershipApi.LIST_MASTERS);
     private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
@@ -63,11 +67,9 @@ public final class MastersVerb extends AskingVerb {
                 .distinct()
                 .sorted(Comparator.comparing(client.address().authority()::equals))
                 .toList();
-        var masters = client.get(PATH)
-                .orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.")
-                .json();
-        var members = masters.findValuesAsText("address");
-        if (action == Action.remove && !members.containsAll(targets)) {
+        var masters = client.send(LIST).orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
+var members = LIST.read(masters).masters().stream().map(MembershipApi.Master::address).toList();
+if (action == Action.remove && !members.containsAll(targets)) {
             throw FailedException.refused(
                     "Cannot remove %s.".formatted(String.join(", ", targets)),
                     "The masters are %s.".formatted(String.join(", ", members)),
@@ -82,53 +84,45 @@ public final class MastersVerb extends AskingVerb {
     }
 
     /** Changes are idempotent, and the master responds with 503 until one is complete. */
-    private JsonNode change(MasterClient client, String address) throws InterruptedException {
-        var path = PATH + MasterClient.path(address);
+    private Answer change(MasterClient client, String address) throws InterruptedException {
+        var request = action == Action.add ? ApiRequest.of(MembershipApi.ADD_MASTER, address).with(new Empty()) : ApiRequest.of(MembershipApi.REMOVE_MASTER, address);
         long start = System.nanoTime();
         while (true) {
-            var response = action == Action.add ? client.put(path, Json.object()) : client.delete(path);
+            var response = client.send(request);
             if (!response.unavailable() || System.nanoTime() - start > CHANGE_TIMEOUT.toNanos()) {
                 response.orFail(
                         "Cannot %s master %s.".formatted(action, address),
                         response.notFound() ? "Upgrade all masters first." : "Fix the error above and retry.");
                 say("%s master %s.".formatted(action == Action.add ? "Added" : "Removed", address));
-                return response.json();
+                return response;
             }
             Thread.sleep(RETRY_INTERVAL);
         }
     }
 
-    private void print(JsonNode response) {
-        answer(response);
-        var masters = Json.elements(response.path("masters"));
-        var table = new Table("MASTER", "STATE", "TERM", "LAG");
-        for (var master : masters) {
-            var term = master.path("state").asText().equals("SILENT")
-                    ? "-"
-                    : response.path("term").asText("-");
-            table.row(
-                    master.path("address").asText(),
-                    state(master),
-                    term,
-                    master.path("lag").asText("-"));
-        }
-        say((Object) table);
+    private void print(Answer response) {
+answer(response.json());
+var list = LIST.read(response);
+var masters = list.masters();
+var table = new Table("MASTER", "STATE", "TERM", "LAG");
+for (var master : masters) {
+// A master of 0.1 reports no term.
+var term = master.state().equals("SILENT") || !response.json().has("term") ? "-" : String.valueOf(list.term());
+table.row(master.address(), state(master), term, master.lag().map(String::valueOf).orElse("-"));
+}
+say((Object) table);
         if (action != Action.list && masters.size() % 2 == 0) {
             warn("%d masters tolerate no more failures than %d. Add or remove one more."
                     .formatted(masters.size(), masters.size() - 1));
         }
     }
 
-    private static String state(JsonNode master) {
-        return switch (master.path("state").asText()) {
+    private static String state(MembershipApi.Master master) {
+        return switch (master.state()) {
             case "LEADS" -> "leader";
             case "STANDS_BY" -> "standby";
             default ->
-                master.has("silentMillis")
-                        ? "no response for "
-                                + Words.duration(Duration.ofMillis(
-                                        master.path("silentMillis").asLong()))
-                        : "no response";
-        };
+                master.silentMillis().map(millis -> "no response for " + Words.duration(Duration.ofMillis(millis))).orElse("no response");
+};
     }
 }

@@ -8,6 +8,7 @@ import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.plugins.PluginHost;
+import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +37,7 @@ public final class Lists {
             RecentChanges changes,
             WorkloadIndex workloads,
             PluginHost plugins,
-            Supplier<JsonObject> masters,
+            Supplier<MembershipApi.MasterList> masters,
             Authority authority,
             Set<String> excluded) {}
 
@@ -149,7 +150,7 @@ public final class Lists {
                 .filter(plugin -> sources.authority.seesPlugin(read.caller, plugin.id()))
                 .toList();
         return new ProblemFinder()
-                .masters(sources.masters.get())
+                .masters(sources.masters.get().masters())
                 .plugins(plugins)
                 .cluster(read.viewer)
                 .workloads(workloads, explain, Instant.now())

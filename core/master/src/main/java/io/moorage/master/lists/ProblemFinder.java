@@ -8,6 +8,7 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
+import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,13 +43,8 @@ final class ProblemFinder {
     }
 
     /** Checks the document of {@code /moorage/v1/masters}. */
-    ProblemFinder masters(JsonObject document) {
-        var masters = document.getJsonArray("masters");
-        var silent = masters.stream()
-                .map(JsonObject.class::cast)
-                .filter(master -> "SILENT".equals(master.getString("state")))
-                .map(master -> master.getString("address"))
-                .toList();
+    ProblemFinder masters(List<MembershipApi.Master> masters) {
+var silent = masters.stream().filter(master -> master.state().equals("SILENT")).map(MembershipApi.Master::address).toList();
         int responding = masters.size() - silent.size();
         int quorum = masters.size() / 2 + 1;
         for (var address : silent) {

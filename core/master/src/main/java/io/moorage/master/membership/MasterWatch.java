@@ -4,6 +4,7 @@ import io.moorage.engine.registry.Registry;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
+import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -74,26 +75,14 @@ final class MasterWatch {
                 registry.status().silences().get(other.member().name()));
     }
 
-    /** The masters as the leader sees them. */
-    JsonObject json(Map<String, Long> lags) {
-        var all = new JsonArray();
-        for (var member : peers.members()) {
-            var row = new JsonObject().put("address", member.toString());
-            boolean self = member.equals(peers.self());
-            if (responded(member, SILENCE_MAX)) {
-                row.put("state", self ? "LEADS" : "STANDS_BY");
-            } else {
-                row.put("state", "SILENT");
-                silence(member).ifPresent(silence -> row.put("silentMillis", silence.toMillis()));
-            }
-            var lag = self
-                    ? Optional.of(0L)
-                    : Optional.ofNullable(lags.get(member.member().name()));
-            lag.ifPresent(entries -> row.put("lag", entries));
-            all.add(row.put("capabilities", List.copyOf(self ? Capabilities.MASTER : capabilities.of(member))));
-        }
-        var json = new JsonObject().put("masters", all).put("term", peers.term());
-        peers.clusterId().ifPresent(id -> json.put("clusterId", id.value()));
-        return json;
+    /** Describes a member as the leader sees it. */
+    MembershipApi.Master describe(MasterAddress member, Map<String, Long> lags) {
+        boolean self = member.equals(peers.self());
+        boolean responded = responded(member, SILENCE_MAX);
+        return new MembershipApi.Master(member.toString(),
+            self ? "LEADS" : responded ? "STANDS_BY" : "SILENT",
+            silence(member).filter(any -> !responded).map(Duration::toMillis),
+            self ? Optional.of(0L) : Optional.ofNullable(lags.get(member.member().name())),
+            List.copyOf(self ? Capabilities.MASTER : capabilities.of(member)));
     }
 }

@@ -1,9 +1,11 @@
 package io.moorage.master.membership;
 
+import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
+import io.moorage.protocol.api.MembershipApi;
 import io.moorage.registry.GroupAdmin;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.trust.MasterTrust;
@@ -72,11 +74,13 @@ public final class Membership {
     }
 
     /** The masters as the leader sees them. */
-    public JsonObject json() {
-        return watch.json(group().map(GroupAdmin::lags).orElse(Map.of()));
-    }
+    public MembershipApi.MasterList masters() {
+var lags = group().map(GroupAdmin::lags).orElse(Map.of());
+var masters = peers.members().stream().map(member -> watch.describe(member, lags));
+return new MembershipApi.MasterList(masters.toList(), peers.term(), peers.clusterId().map(ClusterId::value));
+}
 
-    /** Hands leadership to another master, if this one leads. Blocks for a few seconds at most. */
+/** Hands leadership to another master, if this one leads. Blocks for a few seconds at most. */
     public void handOver() {
         var group = group();
         if (group.isPresent()) {

@@ -41,7 +41,7 @@ public final class MembershipRoutes implements Feature {
                                 () -> Answers.later(context, "This master is starting.")));
         routes.add(MembershipApi.LIST_MASTERS, context -> {
             if (loop.published().leads()) {
-                Answers.json(context, 200, membership.json());
+                Answers.json(context, 200, membership.masters());
             } else {
                 Answers.later(context, "No leader is elected.");
             }
@@ -77,7 +77,7 @@ public final class MembershipRoutes implements Feature {
 
     private void respond(RoutingContext context, MembershipChanges.Result result) {
         switch (result) {
-            case MembershipChanges.Done done -> Answers.json(context, 200, membership.json());
+            case MembershipChanges.Done done -> Answers.json(context, 200, membership.masters());
             case MembershipChanges.Rejected rejected -> Answers.refuse(context, 409, rejected.reason());
             case MembershipChanges.Retry retry -> Answers.later(context, retry.reason() + " Repeat the request.");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
+import io.moorage.protocol.api.MembershipApi;
 import io.moorage.workload.json.JsonText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,7 @@ class ProblemFinderTest {
                 row("service", "/fine", "ready", 1),
                 row("pod", "/loop", "crashing", 25));
         var masters = Stream.of("LEADS", "STANDS_BY", "SILENT")
-                .map(state -> JsonObject.of("state", state, "address", "m:5050"))
+                .map(state -> new MembershipApi.Master("m:5050", state, Optional.empty(), Optional.empty(), List.of()))
                 .toList();
         var plugin = new PluginStatus(
                 "crew", "1", "", false, "", "master", PluginState.FAILED, "", List.of(), "", 0, 0, List.of());
@@ -34,7 +36,7 @@ class ProblemFinderTest {
         var problems = new ProblemFinder()
                 .workloads(new WorkloadIndex.Result(workloads, List.of("crew")), row -> row, NOW)
                 .plugins(List.of(plugin))
-                .masters(JsonObject.of("masters", new JsonArray(masters)))
+                .masters(masters)
                 .problems();
 
         assertThat(Problem.LIST.parse(Map.of()).page(problems, Problem::toJson).findValuesAsText("title"))

@@ -1,21 +1,5 @@
 components:
   schemas:
-    MasterList:
-      type: object
-      required: [masters, term]
-      properties:
-        masters: {type: array, items: {$ref: '#/components/schemas/Master'}}
-        term: {type: integer}
-        clusterId: {type: string}
-    Master:
-      type: object
-      required: [address, state, capabilities]
-      properties:
-        address: {type: string}
-        state: {type: string, enum: [LEADS, STANDS_BY, SILENT]}
-        silentMillis: {type: integer}
-        lag: {type: integer, description: The number of committed log entries that this master lacks.}
-        capabilities: {type: array, items: {type: string}}
     Grid:
       type: object
       required: [phase, reason, port, members, lagTurns, lagMillis, failures]

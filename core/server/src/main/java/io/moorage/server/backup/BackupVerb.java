@@ -8,6 +8,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.master.backup.BackupFile;
 import io.moorage.master.backup.BackupManifest;
+import io.moorage.protocol.api.BackupApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -41,7 +42,7 @@ public final class BackupVerb extends AskingVerb {
         if (Files.exists(target) && !Files.isRegularFile(target)) {
             throw FailedException.refused(failure, "It is not a regular file.", "Specify a file name.");
         }
-        try (var in = master().download("/moorage/v1/backup", failure, "Fix the error above and retry.")) {
+        try (var in = master().download(BackupApi.CREATE_BACKUP.url(), failure, "Fix the error above and retry.")) {
             var manifest = save(in, target);
             manifest.missingPlugins()
                     .forEach(id -> warn(

@@ -1,6 +1,7 @@
 package io.moorage.server.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -9,6 +10,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.master.DataRestore;
+import io.moorage.protocol.api.BackupApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -31,8 +33,6 @@ import picocli.CommandLine.Parameters;
             "4. moor restore --confirm CODE    resume scheduling"
         })
 public final class RestoreVerb extends AskingVerb {
-    private static final String PATH = "/moorage/v1/restore";
-
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "a file written by 'moor backup'")
     private Optional<Path> file = Optional.empty();
 
@@ -68,19 +68,19 @@ public final class RestoreVerb extends AskingVerb {
             return ExitCode.OK;
         }
         if (allowEdits) {
-            post("/allow-edits", "Cannot allow edits.");
+            send(ApiRequest.of(BackupApi.ALLOW_RESTORE_EDITS), "Cannot allow edits.");
         }
-        code.ifPresent(given -> post("/confirm?code=" + MasterClient.query(given), "Cannot confirm the restore."));
-        print(post("/report", "Cannot get the restore report."));
+        code.ifPresent(given -> send(ApiRequest.of(BackupApi.CONFIRM_RESTORE).query("code", given), "Cannot confirm the restore."));
+        print(send(ApiRequest.of(BackupApi.GET_RESTORE_REPORT), "Cannot get the restore report."));
         return ExitCode.OK;
     }
 
     public static boolean isHeld(MasterClient master) {
-        return master.get(PATH).json().path("held").asBoolean();
+        return master.get(BackupApi.GET_RESTORE_STATUS.url()).json().path("held").asBoolean();
     }
 
-    private JsonNode post(String path, String failure) {
-        return master().post(PATH + path, Optional.empty())
+    private JsonNode send(ApiRequest<?, ?> request, String failure) {
+        return master().send(request)
                 .orFail(failure, "Run 'moor restore --status' as an administrator.")
                 .json();
     }
