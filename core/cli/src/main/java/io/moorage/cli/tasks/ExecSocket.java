@@ -2,9 +2,11 @@ package io.moorage.cli.tasks;
 
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.link.ExecFrame;
+import io.moorage.protocol.api.TaskApi;
 import java.io.ByteArrayOutputStream;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
@@ -24,20 +26,13 @@ public final class ExecSocket implements AutoCloseable {
 
     /** Requests a session in a task and connects to it. */
     public ExecSocket(MasterClient master, TaskKey task, ExecRequest request) {
-        var body = Json.object();
-        request.argv().forEach(body.putArray("command")::add);
-        request.environment().forEach(body.putObject("env")::put);
-        request.terminal()
-                .ifPresent(
-                        size -> body.putObject("tty").put("rows", size.rows()).put("columns", size.columns()));
-        var path = MasterClient.path(
-                "/moorage/v1/tasks", task.frameworkId().value(), task.taskId().value(), "exec");
-        var session = master.post(path, Optional.of(body))
-                .orFail(
+        var terminal = request.terminal().map(size -> new TaskApi.ExecTerminal(size.rows(), size.columns()));
+var open = ApiRequest.of(TaskApi.OPEN_EXEC, task.frameworkId().value(), task.taskId().value()).with(new TaskApi.ExecRequest(request.argv(), Optional.of(request.environment()), terminal));
+var session = master.send(open).orFail(
                         "Cannot run the command in task '%s'."
                                 .formatted(task.taskId().value()),
                         "List running tasks with 'moor ps --tasks'.");
-        socket = master.webSocket(session.json().path("path").asText(), new Receiver());
+        socket = master.webSocket(open.read(session).path(), new Receiver());
     }
 
     /** Returns the next frame; an ERROR frame if the connection is lost or silent. */

@@ -22,22 +22,8 @@ import java.util.function.BiFunction;
  * Where agents get their certificates. Nobody has a principal yet who comes here: a join token or a certificate says who may. Only a master
  * with a cluster secret has these routes.
  */
-final class EnrolmentRoutes implements Feature {
-    private static final int BODY_BYTES_MAX = 8 * 1024;
-
-    private final Vertx vertx;
-    private final MasterLoop loop;
-    private final AgentEntrance entrance;
-    private final Enrolment enrolment;
-    private final InstantSource clock;
-
-    EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enrolment enrolment, InstantSource clock) {
-        this.vertx = vertx;
-        this.loop = loop;
-        this.entrance = entrance;
-        this.enrolment = enrolment;
-        this.clock = clock;
-    }
+record EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enrolment enrolment, InstantSource clock) implements Feature {
+private static final int BODY_BYTES_MAX = 8 * 1024;
 
     @Override
     public void mount(Routes routes) {
@@ -102,9 +88,7 @@ final class EnrolmentRoutes implements Feature {
                                         certificate -> Answers.json(
                                                 context,
                                                 200,
-                                                new JsonObject()
-                                                        .put("certificate", Certificates.pem(certificate))
-                                                        .put("authority", Certificates.pem(enrolment.authority()))),
+                                                new AgentLinkApi.AgentCertificate(Certificates.pem(certificate), Certificates.pem(enrolment.authority()))),
                                         () -> Answers.refuse(context, 403, answer.problem())))
                         .onFailure(error -> {
                             if (error instanceof DecodeException || error instanceof ClassCastException) {

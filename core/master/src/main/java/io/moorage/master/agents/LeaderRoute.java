@@ -22,7 +22,7 @@ public final class LeaderRoute implements Feature {
 
     private final Peers peers;
     private final AgentEntrance entrance;
-    private final Map<Promise<JsonObject>, Long> waiting = new ConcurrentHashMap<>();
+    private final Map<Promise<AgentLinkApi.Leader>, Long> waiting = new ConcurrentHashMap<>();
 
     public LeaderRoute(Peers peers, AgentEntrance entrance) {
         this.peers = peers;
@@ -54,7 +54,7 @@ public final class LeaderRoute implements Feature {
 
     private void await(RoutingContext context, long after) {
         var eventLoop = context.vertx().getOrCreateContext();
-        var elected = Promise.<JsonObject>promise();
+        var elected = Promise.<AgentLinkApi.Leader>promise();
         long timer = context.vertx().setTimer(WAIT_MILLIS, id -> elected.tryFail("No election."));
         waiting.put(elected, after);
         elected.future()
@@ -62,7 +62,7 @@ public final class LeaderRoute implements Feature {
                     waiting.remove(elected);
                     context.vertx().cancelTimer(timer);
                     if (result.succeeded()) {
-                        Answers.json(context.response(), 200, result.result());
+                        Answers.json(context, 200, result.result());
                     } else if (!context.response().closed()) {
                         context.response().setStatusCode(204).end();
                     }
@@ -70,16 +70,13 @@ public final class LeaderRoute implements Feature {
         complete(Map.of(elected, after));
     }
 
-    private void complete(Map<Promise<JsonObject>, Long> requests) {
+    private void complete(Map<Promise<AgentLinkApi.Leader>, Long> requests) {
         long term = peers.term();
         peers.leader().ifPresent(leader -> {
-            var json = new JsonObject()
-                    .put("clusterId", peers.clusterId().orElseThrow().value())
-                    .put("term", term)
-                    .put("leader", leader.toString());
-            requests.forEach((request, after) -> {
+            var response = new AgentLinkApi.Leader(peers.clusterId().orElseThrow().value(), term, leader.toString());
+requests.forEach((request, after) -> {
                 if (term > after) {
-                    request.tryComplete(json);
+                    request.tryComplete(response);
                 }
             });
         });

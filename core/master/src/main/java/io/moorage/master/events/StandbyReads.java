@@ -58,13 +58,10 @@ public final class StandbyReads implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.readFrom(this::pinIfCurrent);
-        routes.add(PeerApi.GET_PEER_POSITION, context -> {
+        routes.handle(PeerApi.GET_PEER_POSITION, call -> {
             var position = loop.position();
-            Answers.json(
-                    context,
-                    200,
-                    JsonObject.of("term", position.term(), "turn", position.turn(), "taskTurn", position.taskTurn()));
-        });
+            call.respond(new PeerApi.PeerPosition(position.term(), position.turn(), position.taskTurn()));
+});
     }
 
     public boolean keepsUp() {

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ExecFrame;
@@ -21,16 +22,20 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.TaskApi;
+import io.moorage.protocol.json.RecordReader;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The routes of exec sessions. A POST is authorized and audited, and yields the ticket for a WebSocket. */
 public final class ExecRoutes implements Feature {
-    private static final int BODY_BYTES_MAX = 128 * 1024;
+    private static final int BODY_BYTES_MAX = TaskApi.OPEN_EXEC.request().bytesMax();
+private static final Set<String> FIELDS = RecordReader.fieldNames(TaskApi.ExecRequest.class);
     private static final Set<String> AGENT_FIELDS =
             Set.of("call", "containerId", "frameworkId", "taskId", "role", "user", "command");
 
@@ -49,7 +54,7 @@ public final class ExecRoutes implements Feature {
         routes.add(
                 TaskApi.OPEN_EXEC,
                 context -> JsonBody.read(
-                        master.vertx(), context, BODY_BYTES_MAX, ExecBody.FIELDS, body -> open(context, body)));
+                        master.vertx(), context, BODY_BYTES_MAX, FIELDS, body -> open(context, body)));
         routes.add(
                 AgentLinkApi.AUTHORIZE_CONTAINER_CALL,
                 context -> JsonBody.read(
@@ -71,7 +76,9 @@ public final class ExecRoutes implements Feature {
             audited.put("env", List.copyOf(variables.fieldNames())); // The values may be secrets.
         }
         AuditLog.asked(context, audited);
-        var request = ExecBody.read(body);
+        // Read here and not by Routes, so that the audit log also has the command of an invalid request.
+var given = RecordReader.REQUEST.read(JsonBody.tree(body), TaskApi.ExecRequest.class);
+var request = new ExecRequest(given.command(), new TreeMap<>(given.env().orElse(Map.of())), given.tty().map(tty -> new TerminalSize(tty.rows(), tty.columns())));
         var key =
                 new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
         var published = master.loop().published();
@@ -120,7 +127,7 @@ public final class ExecRoutes implements Feature {
                         () -> master.loop().published().leads() && master.gate().stillValid(caller))
                 .ifPresentOrElse(
                         ticket -> Answers.json(
-                                context, 201, new JsonObject().put("path", ExecFrame.PATH + "?ticket=" + ticket)),
+                                context, 201, new TaskApi.ExecTicket(ExecFrame.PATH + "?ticket=" + ticket)),
                         () -> Answers.later(
                                 context, "Too many exec sessions (limit %d).".formatted(ExecRelays.SESSIONS_MAX)));
     }

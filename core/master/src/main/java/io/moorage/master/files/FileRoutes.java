@@ -57,26 +57,20 @@ public final class FileRoutes implements Feature {
     private void list(RoutingContext context) {
         place(context)
                 .ifPresent(place -> files.browse(place.agentId(), place.frameworkId(), place.taskId(), place.path())
-                        .onSuccess(listing -> answerListing(context.response(), listing))
+                        .onSuccess(listing -> answerListing(context, listing))
                         .onFailure(error -> refuse(context.response(), error)));
     }
 
-    private static void answerListing(HttpServerResponse response, ToMaster.FileListing listing) {
-        if (!listing.error().isEmpty()) {
-            Answers.message(response, 404, listing.error());
-            return;
-        }
-        var entries = new JsonArray();
-        listing.entries()
-                .forEach(entry -> entries.add(new JsonObject()
-                        .put("path", entry.path())
-                        .put("directory", entry.directory())
-                        .put("size", entry.size())
-                        .put("modifiedMillis", entry.modifiedMillis())));
-        Answers.json(response, 200, new JsonObject().put("files", entries));
-    }
+    private static void answerListing(RoutingContext context, ToMaster.FileListing listing) {
+if (!listing.error().isEmpty()) {
+Answers.message(context.response(), 404, listing.error());
+return;
+}
+var entries = listing.entries().stream().map(entry -> new TaskApi.FileEntry(entry.path(), entry.directory(), entry.size(), entry.modifiedMillis()));
+Answers.json(context, 200, new TaskApi.FileList(entries.toList()));
+}
 
-    private void read(RoutingContext context) {
+private void read(RoutingContext context) {
         var place = place(context);
         if (place.isEmpty()) {
             return;

@@ -35,9 +35,9 @@ public final class MembershipRoutes implements Feature {
     public void mount(Routes routes) {
         routes.add(
                 PeerApi.GET_PEER,
-                context -> PeerInfo.json(membership.peers())
+                context -> PeerInfo.describe(membership.peers())
                         .ifPresentOrElse(
-                                json -> Answers.json(context, 200, json),
+                                peer -> Answers.json(context, 200, peer),
                                 () -> Answers.later(context, "This master is starting.")));
         routes.add(MembershipApi.LIST_MASTERS, context -> {
             if (loop.published().leads()) {

@@ -52,7 +52,7 @@ public final class JsonBody {
         });
     }
 
-    static JsonNode tree(JsonObject body) {
+    public static JsonNode tree(JsonObject body) {
         return DatabindCodec.mapper().valueToTree(body);
     }
 

@@ -25,49 +25,30 @@ import java.util.function.Predicate;
  * Who asks, and what they may see and do on agents. Agents ask on behalf of those who call at their own ports, so that the master's tokens,
  * credentials and lists hold there, too.
  */
-public final class AccessRoute implements Feature {
+public record AccessRoute(MasterLoop loop, Authority authority, Gate gate) implements Feature {
     /** What lists speak of by its path. */
     private static final List<String> PATHS =
             List.of("/containers", "/monitor/statistics", "/metrics", "/metrics/snapshot", "/flags", "/logging/toggle");
 
     private static final List<String> FILTERED = List.of("/containers", "/monitor/statistics");
 
-    private final MasterLoop loop;
-    private final Authority authority;
-    private final Gate gate;
-
-    public AccessRoute(MasterLoop loop, Authority authority, Gate gate) {
-        this.loop = loop;
-        this.authority = authority;
-        this.gate = gate;
-    }
-
     @Override
     public void mount(Routes routes) {
         routes.add(AgentLinkApi.GET_ACCESS, this::handle);
     }
 
-    /**
-     * {@code {"principal", "rights": [...], "frameworks": [...], "sandboxes": [...]}}. The last two name frameworks by id: those whose tasks
-     * they may see and whose files they may read; either is absent where that is all. {@code "roles"} accompanies {@code "frameworks"}
-     * and lists the roles whose reservations and volumes they may see.
-     */
     private void handle(RoutingContext context) {
-        var caller = Caller.of(context);
-        var sight = authority.sight(caller);
-        var json = new JsonObject().put("rights", new JsonArray(rights(caller, sight)));
-        caller.principal().ifPresent(principal -> json.put("principal", principal));
-        if (sight != Sight.ALL) {
-            json.put("frameworks", ids(id -> sees(sight, id)));
-            json.put("roles", reservedRoles(sight));
-        }
-        if (sight != Sight.ALL || !authority.allSandboxes(caller)) {
-            json.put("sandboxes", ids(id -> sees(sight, id) && authority.sandbox(caller, id)));
-        }
-        Answers.json(context, 200, json);
-    }
+var caller = Caller.of(context);
+var sight = authority.sight(caller);
+boolean all = sight == Sight.ALL;
+var access = new AgentLinkApi.Access(rights(caller, sight), caller.principal(),
+all ? Optional.empty() : Optional.of(ids(id -> sees(sight, id))),
+all ? Optional.empty() : Optional.of(reservedRoles(sight)),
+all && authority.allSandboxes(caller) ? Optional.empty() : Optional.of(ids(id -> sees(sight, id) && authority.sandbox(caller, id))));
+Answers.json(context, 200, access);
+}
 
-    private List<String> rights(Caller caller, Sight sight) {
+private List<String> rights(Caller caller, Sight sight) {
         var rights = new ArrayList<String>();
         PATHS.stream().filter(path -> authority.reads(caller, path)).forEach(rights::add);
         // These show each what is theirs, so whom a token confines to roles may read them, too.
@@ -95,27 +76,25 @@ public final class AccessRoute implements Feature {
                 .isPresent();
     }
 
-    private JsonArray reservedRoles(Sight sight) {
+    private List<String> reservedRoles(Sight sight) {
         var state = loop.published().state();
         var resources = new ArrayList<Resources>();
         state.agents().forEach(agent -> resources.add(agent.info().resources()));
         state.decided().agents().values().forEach(agent -> resources.add(agent.converted()));
-        return new JsonArray(resources.stream()
+        return resources.stream()
                 .flatMap(some -> some.special().stream())
                 .flatMap(resource -> resource.kind().reservations().stream())
                 .map(reservation -> reservation.role())
                 .distinct()
                 .filter(sight::role)
                 .map(Role::value)
-                .sorted()
-                .toList());
+                .sorted().toList();
     }
 
-    private JsonArray ids(Predicate<FrameworkId> wanted) {
-        return new JsonArray(loop.published().state().decided().frameworks().keySet().stream()
+    private List<String> ids(Predicate<FrameworkId> wanted) {
+        return loop.published().state().decided().frameworks().keySet().stream()
                 .filter(wanted)
                 .map(FrameworkId::value)
-                .sorted()
-                .toList());
+                .sorted().toList();
     }
 }

@@ -11,6 +11,9 @@ import io.moorage.protocol.Content;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.util.List;
+import java.util.Optional;
 
 /** The operations that agents and plugin processes use. */
 public final class AgentLinkApi {
@@ -19,36 +22,45 @@ public final class AgentLinkApi {
             .onStandby(REDIRECT)
             .returns(101, "A WebSocket.");
 
-    public static final Operation<Empty, Void> AWAIT_LEADER = Operation.get(
+    public static final Operation<Empty, Leader> AWAIT_LEADER = Operation.get(
                     "/agent/leader", OWN_CREDENTIAL, "Wait for the leader of a later term")
             .with(Parameter.integer("after", "").required())
             .or(204, "No election took place within 20 seconds.")
-            .returns(schema("Leader"));
+            .returns(Leader.class);
 
     public static final Operation<Empty, Void> CONNECT_SCHEDULER_HOST = Operation.get(
                     "/scheduler-host", OWN_CREDENTIAL, "Connect a plugin that runs in its own process")
             .onStandby(REDIRECT)
             .returns(101, "A WebSocket.");
 
-    public static final Operation<Void, Void> JOIN_CLUSTER = Operation.post(
+    public static final Operation<Void, AgentCertificate> JOIN_CLUSTER = Operation.post(
                     "/cluster/join", OWN_CREDENTIAL, "Exchange a join token for an agent certificate")
             .accepts(schema("JoinRequest"))
-            .returns(schema("AgentCertificate"));
+            .returns(AgentCertificate.class);
 
-    public static final Operation<Void, Void> RENEW_CERTIFICATE = Operation.post(
+    public static final Operation<Void, AgentCertificate> RENEW_CERTIFICATE = Operation.post(
                     "/cluster/renewal", OWN_CREDENTIAL, "Renew an agent certificate")
             .accepts(schema("RenewalRequest"))
-            .returns(schema("AgentCertificate"));
+            .returns(AgentCertificate.class);
 
-    public static final Operation<Empty, Void> GET_ACCESS = Operation.get(
+    public static final Operation<Empty, Access> GET_ACCESS = Operation.get(
                     "/access", READ, "Get what the caller may see on agents")
             .needs(LEADER)
-            .returns(schema("Access"));
+            .returns(Access.class);
 
     public static final Operation<Void, Void> AUTHORIZE_CONTAINER_CALL = Operation.post(
                     "/access/container", WRITE, "Authorize a call to an agent's container API")
             .accepts(schema("ContainerCall"))
             .returns(Content.of(Empty.class));
+
+    public record Leader(String clusterId, long term, String leader) {}
+
+    public record AgentCertificate(@Field("In PEM format.") String certificate, @Field("In PEM format.") String authority) {}
+
+    public record Access(List<String> rights, Optional<String> principal,
+      @Field("The IDs of the frameworks whose tasks are visible; absent if all are.") Optional<List<String>> frameworks,
+      @Field("The roles whose reservations and volumes are visible; absent if all are.") Optional<List<String>> roles,
+      @Field("The IDs of the frameworks whose files are readable; absent if all are.") Optional<List<String>> sandboxes) {}
 
     private AgentLinkApi() {}
 }

@@ -9,22 +9,23 @@ import io.moorage.protocol.Content;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import java.util.List;
 
 /** The operations that masters use among themselves. */
 public final class PeerApi {
-    public static final Operation<Empty, Void> GET_PEER = Operation.get(
+    public static final Operation<Empty, Peer> GET_PEER = Operation.get(
                     "/peer/cluster", MASTER, "Get a master's view of the membership")
-            .returns(schema("Peer"));
+            .returns(Peer.class);
 
     public static final Operation<Empty, Void> GET_PEER_USAGE = Operation.get(
                     "/peer/usage", MASTER, "List the files of the usage history, or download one")
             .with(Parameter.text("block", "A file name."))
             .returns(200, "One name per line, or the file.", media("text/plain"), media("application/zip"));
 
-    public static final Operation<Empty, Void> GET_PEER_POSITION = Operation.get(
+    public static final Operation<Empty, PeerPosition> GET_PEER_POSITION = Operation.get(
                     "/peer/position", MASTER, "Get the leader's position in its stream of changes")
             .needs(DECISIONS)
-            .returns(schema("PeerPosition"));
+            .returns(PeerPosition.class);
 
     public static final Operation<Empty, Void> CONNECT_GRID = Operation.get(
                     "/peer/grid", MASTER, "Open a tunnel to the grid")
@@ -49,6 +50,10 @@ public final class PeerApi {
                     "/peer/plugins/{sha256}/present", MASTER, "Check whether a master has a plugin")
             .or(404, "This master lacks the zip.")
             .returns(200, "This master has the zip.");
+
+    public record Peer(String clusterId, String address, List<String> masters, List<String> capabilities) {}
+
+    public record PeerPosition(long term, long turn, long taskTurn) {}
 
     private PeerApi() {}
 }

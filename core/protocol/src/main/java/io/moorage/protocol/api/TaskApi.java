@@ -8,9 +8,14 @@ import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 import static io.moorage.protocol.StandbyMode.TUNNEL;
 
+import io.moorage.protocol.Confidential;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Sandbox files, exec sessions and the measured usage of tasks. */
 public final class TaskApi {
@@ -18,10 +23,10 @@ public final class TaskApi {
     private static final Parameter AGENT =
             Parameter.text("agent", "The agent that ran the task; required once the task has terminated.");
 
-    public static final Operation<Empty, Void> LIST_FILES = Operation.get(
+    public static final Operation<Empty, FileList> LIST_FILES = Operation.get(
                     "/tasks/{frameworkId}/{taskId}/files", READ, "List a sandbox directory")
             .with(PATH, AGENT)
-            .returns(schema("FileList"));
+            .returns(FileList.class);
 
     public static final Operation<Empty, Void> READ_FILE = Operation.get(
                     "/tasks/{frameworkId}/{taskId}/file", READ, "Read a sandbox file")
@@ -38,10 +43,10 @@ public final class TaskApi {
                     media("application/octet-stream"),
                     media("text/event-stream"));
 
-    public static final Operation<Void, Void> OPEN_EXEC = Operation.post(
+    public static final Operation<ExecRequest, ExecTicket> OPEN_EXEC = Operation.post(
                     "/tasks/{frameworkId}/{taskId}/exec", WRITE, "Run a command in a task")
-            .accepts(schema("ExecRequest"))
-            .returns(201, "The session is waiting for its WebSocket.", schema("ExecTicket"));
+            .accepts(ExecRequest.class, 128 * 1024)
+            .returns(201, "The session is waiting for its WebSocket.", ExecTicket.class);
 
     public static final Operation<Empty, Void> ATTACH_EXEC = Operation.get(
                     "/exec", OWN_CREDENTIAL, "Connect to an exec session")
@@ -53,6 +58,16 @@ public final class TaskApi {
                     "/usage/tasks", READ, "List the measured resource usage of tasks")
             .needs(LEADER)
             .returns(200, "The latest sample of each task.", schema("TaskUsageList"));
+
+    public record FileList(List<FileEntry> files) {}
+
+    public record FileEntry(String path, boolean directory, long size, long modifiedMillis) {}
+
+    public record ExecRequest(List<String> command, Optional<Map<String, String>> env, Optional<ExecTerminal> tty) implements Confidential {}
+
+    public record ExecTerminal(int rows, int columns) {}
+
+    public record ExecTicket(@Field("Open a WebSocket to this path within 30 seconds.") String path) {}
 
     private TaskApi() {}
 }

@@ -1,30 +1,5 @@
 components:
   schemas:
-    FileList:
-      type: object
-      required: [files]
-      properties:
-        files: {type: array, items: {$ref: '#/components/schemas/FileEntry'}}
-    FileEntry:
-      type: object
-      required: [path, directory, size, modifiedMillis]
-      properties:
-        path: {type: string}
-        directory: {type: boolean}
-        size: {type: integer}
-        modifiedMillis: {type: integer}
-    ExecRequest:
-      type: object
-      required: [command]
-      properties:
-        command: {type: array, items: {type: string}}
-        env: {$ref: '#/components/schemas/Labels'}
-        tty: {type: object, required: [rows, columns], properties: {rows: {type: integer}, columns: {type: integer}}}
-    ExecTicket:
-      type: object
-      required: [path]
-      properties:
-        path: {type: string, description: Open a WebSocket to this path within 30 seconds.}
     TaskUsageList:
       type: object
       required: [tasks]

@@ -1,8 +1,10 @@
 package io.moorage.cli.tasks.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.TaskApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,10 +88,7 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
     }
 
     private String path(String file, long offset) {
-        return MasterClient.path("/moorage/v1/tasks", frameworkId)
-                + "/" + MasterClient.query(taskId)
-                + "/file?path=" + MasterClient.query(file)
-                + "&offset=" + offset
-                + agentId.map(agent -> "&agent=" + MasterClient.query(agent)).orElse("");
-    }
+        var request = ApiRequest.of(TaskApi.READ_FILE, frameworkId, taskId).query("path", file).query("offset", offset);
+return agentId.map(agent -> request.query("agent", agent)).orElse(request).url();
+}
 }
