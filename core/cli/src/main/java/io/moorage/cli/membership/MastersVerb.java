@@ -1,11 +1,9 @@
 package io.moorage.cli.membership;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
@@ -67,9 +65,12 @@ public final class MastersVerb extends AskingVerb {
                 .distinct()
                 .sorted(Comparator.comparing(client.address().authority()::equals))
                 .toList();
-        var masters = client.send(LIST).orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
-var members = LIST.read(masters).masters().stream().map(MembershipApi.Master::address).toList();
-if (action == Action.remove && !members.containsAll(targets)) {
+        var masters =
+                client.send(LIST).orFail("Cannot list the masters.", "Run 'moor doctor' to diagnose the problem.");
+        var members = LIST.read(masters).masters().stream()
+                .map(MembershipApi.Master::address)
+                .toList();
+        if (action == Action.remove && !members.containsAll(targets)) {
             throw FailedException.refused(
                     "Cannot remove %s.".formatted(String.join(", ", targets)),
                     "The masters are %s.".formatted(String.join(", ", members)),
@@ -85,7 +86,9 @@ if (action == Action.remove && !members.containsAll(targets)) {
 
     /** Changes are idempotent, and the master responds with 503 until one is complete. */
     private Answer change(MasterClient client, String address) throws InterruptedException {
-        var request = action == Action.add ? ApiRequest.of(MembershipApi.ADD_MASTER, address).with(new Empty()) : ApiRequest.of(MembershipApi.REMOVE_MASTER, address);
+        var request = action == Action.add
+                ? ApiRequest.of(MembershipApi.ADD_MASTER, address).with(new Empty())
+                : ApiRequest.of(MembershipApi.REMOVE_MASTER, address);
         long start = System.nanoTime();
         while (true) {
             var response = client.send(request);
@@ -101,16 +104,21 @@ if (action == Action.remove && !members.containsAll(targets)) {
     }
 
     private void print(Answer response) {
-answer(response.json());
-var list = LIST.read(response);
-var masters = list.masters();
-var table = new Table("MASTER", "STATE", "TERM", "LAG");
-for (var master : masters) {
-// A master of 0.1 reports no term.
-var term = master.state().equals("SILENT") || !response.json().has("term") ? "-" : String.valueOf(list.term());
-table.row(master.address(), state(master), term, master.lag().map(String::valueOf).orElse("-"));
-}
-say((Object) table);
+        answer(response.json());
+        var list = LIST.read(response);
+        var masters = list.masters();
+        var table = new Table("MASTER", "STATE", "TERM", "LAG");
+        for (var master : masters) {
+            // A master of 0.1 reports no term.
+            var term =
+                    master.state().equals("SILENT") || !response.json().has("term") ? "-" : String.valueOf(list.term());
+            table.row(
+                    master.address(),
+                    state(master),
+                    term,
+                    master.lag().map(String::valueOf).orElse("-"));
+        }
+        say((Object) table);
         if (action != Action.list && masters.size() % 2 == 0) {
             warn("%d masters tolerate no more failures than %d. Add or remove one more."
                     .formatted(masters.size(), masters.size() - 1));
@@ -122,7 +130,9 @@ say((Object) table);
             case "LEADS" -> "leader";
             case "STANDS_BY" -> "standby";
             default ->
-                master.silentMillis().map(millis -> "no response for " + Words.duration(Duration.ofMillis(millis))).orElse("no response");
-};
+                master.silentMillis()
+                        .map(millis -> "no response for " + Words.duration(Duration.ofMillis(millis)))
+                        .orElse("no response");
+        };
     }
 }

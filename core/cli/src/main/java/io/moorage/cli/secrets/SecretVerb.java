@@ -6,7 +6,6 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
@@ -76,9 +75,11 @@ public final class SecretVerb extends AskingVerb {
             throw usage(problem);
         });
         if (action == Action.set) {
-var body = new SecretApi.SecretValue(Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(value())));
-master().send(request(SecretApi.SET_SECRET, name).with(body)).orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.");
-say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
+            var body = new SecretApi.SecretValue(
+                    Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(value())));
+            master().send(request(SecretApi.SET_SECRET, name).with(body))
+                    .orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.");
+            say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
         } else {
             master().send(request(SecretApi.REMOVE_SECRET, name))
                     .orFail(
@@ -91,19 +92,22 @@ say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name))
     }
 
     private <Q, R> ApiRequest<Q, R> request(Operation<Q, R> operation, String... name) {
-var request = ApiRequest.of(operation, name);
-return role.map(given -> request.query("role", given)).orElse(request);
-}
+        var request = ApiRequest.of(operation, name);
+        return role.map(given -> request.query("role", given)).orElse(request);
+    }
 
-private ExitCode list() {
-var list = call(request(SecretApi.LIST_SECRETS), "Cannot list the secrets.", "Run 'moor doctor' to diagnose the problem.");
-var table = new Table("NAME", "ROLE", "UPDATED", "STATE");
-for (var secret : list.secrets()) {
-var updated = Words.relative(secret.updatedAt(), now());
-table.row(secret.name(), secret.role(), updated, secret.keyAvailable() ? "ok" : "key missing");
-}
-if (list.secrets().isEmpty()) {
-say("No secrets. Create one with 'moor secret set NAME'.");
+    private ExitCode list() {
+        var list = call(
+                request(SecretApi.LIST_SECRETS),
+                "Cannot list the secrets.",
+                "Run 'moor doctor' to diagnose the problem.");
+        var table = new Table("NAME", "ROLE", "UPDATED", "STATE");
+        for (var secret : list.secrets()) {
+            var updated = Words.relative(secret.updatedAt(), now());
+            table.row(secret.name(), secret.role(), updated, secret.keyAvailable() ? "ok" : "key missing");
+        }
+        if (list.secrets().isEmpty()) {
+            say("No secrets. Create one with 'moor secret set NAME'.");
         } else {
             say(table);
         }

@@ -3,7 +3,6 @@ package io.moorage.cli.tasks;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.cli.client.ApiRequest;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.link.ExecFrame;
 import io.moorage.protocol.api.TaskApi;
@@ -27,8 +26,13 @@ public final class ExecSocket implements AutoCloseable {
     /** Requests a session in a task and connects to it. */
     public ExecSocket(MasterClient master, TaskKey task, ExecRequest request) {
         var terminal = request.terminal().map(size -> new TaskApi.ExecTerminal(size.rows(), size.columns()));
-var open = ApiRequest.of(TaskApi.OPEN_EXEC, task.frameworkId().value(), task.taskId().value()).with(new TaskApi.ExecRequest(request.argv(), Optional.of(request.environment()), terminal));
-var session = master.send(open).orFail(
+        var open = ApiRequest.of(
+                        TaskApi.OPEN_EXEC,
+                        task.frameworkId().value(),
+                        task.taskId().value())
+                .with(new TaskApi.ExecRequest(request.argv(), Optional.of(request.environment()), terminal));
+        var session = master.send(open)
+                .orFail(
                         "Cannot run the command in task '%s'."
                                 .formatted(task.taskId().value()),
                         "List running tasks with 'moor ps --tasks'.");

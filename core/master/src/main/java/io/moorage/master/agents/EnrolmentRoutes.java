@@ -22,8 +22,9 @@ import java.util.function.BiFunction;
  * Where agents get their certificates. Nobody has a principal yet who comes here: a join token or a certificate says who may. Only a master
  * with a cluster secret has these routes.
  */
-record EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enrolment enrolment, InstantSource clock) implements Feature {
-private static final int BODY_BYTES_MAX = 8 * 1024;
+record EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enrolment enrolment, InstantSource clock)
+        implements Feature {
+    private static final int BODY_BYTES_MAX = 8 * 1024;
 
     @Override
     public void mount(Routes routes) {
@@ -88,7 +89,9 @@ private static final int BODY_BYTES_MAX = 8 * 1024;
                                         certificate -> Answers.json(
                                                 context,
                                                 200,
-                                                new AgentLinkApi.AgentCertificate(Certificates.pem(certificate), Certificates.pem(enrolment.authority()))),
+                                                new AgentLinkApi.AgentCertificate(
+                                                        Certificates.pem(certificate),
+                                                        Certificates.pem(enrolment.authority()))),
                                         () -> Answers.refuse(context, 403, answer.problem())))
                         .onFailure(error -> {
                             if (error instanceof DecodeException || error instanceof ClassCastException) {

@@ -6,7 +6,6 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.security.cert.CertificateException;
 import java.util.Map;
@@ -73,8 +72,9 @@ public final class LeaderRoute implements Feature {
     private void complete(Map<Promise<AgentLinkApi.Leader>, Long> requests) {
         long term = peers.term();
         peers.leader().ifPresent(leader -> {
-            var response = new AgentLinkApi.Leader(peers.clusterId().orElseThrow().value(), term, leader.toString());
-requests.forEach((request, after) -> {
+            var response =
+                    new AgentLinkApi.Leader(peers.clusterId().orElseThrow().value(), term, leader.toString());
+            requests.forEach((request, after) -> {
                 if (term > after) {
                     request.tryComplete(response);
                 }

@@ -5,7 +5,6 @@ import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.Peers;
-import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.master.server.Sequence;
@@ -19,7 +18,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -61,7 +59,7 @@ public final class StandbyReads implements Feature {
         routes.handle(PeerApi.GET_PEER_POSITION, call -> {
             var position = loop.position();
             call.respond(new PeerApi.PeerPosition(position.term(), position.turn(), position.taskTurn()));
-});
+        });
     }
 
     public boolean keepsUp() {

@@ -35,7 +35,7 @@ import java.util.function.Function;
 /** The routes of exec sessions. A POST is authorized and audited, and yields the ticket for a WebSocket. */
 public final class ExecRoutes implements Feature {
     private static final int BODY_BYTES_MAX = TaskApi.OPEN_EXEC.request().bytesMax();
-private static final Set<String> FIELDS = RecordReader.fieldNames(TaskApi.ExecRequest.class);
+    private static final Set<String> FIELDS = RecordReader.fieldNames(TaskApi.ExecRequest.class);
     private static final Set<String> AGENT_FIELDS =
             Set.of("call", "containerId", "frameworkId", "taskId", "role", "user", "command");
 
@@ -53,8 +53,7 @@ private static final Set<String> FIELDS = RecordReader.fieldNames(TaskApi.ExecRe
     public void mount(Routes routes) {
         routes.add(
                 TaskApi.OPEN_EXEC,
-                context -> JsonBody.read(
-                        master.vertx(), context, BODY_BYTES_MAX, FIELDS, body -> open(context, body)));
+                context -> JsonBody.read(master.vertx(), context, BODY_BYTES_MAX, FIELDS, body -> open(context, body)));
         routes.add(
                 AgentLinkApi.AUTHORIZE_CONTAINER_CALL,
                 context -> JsonBody.read(
@@ -77,8 +76,11 @@ private static final Set<String> FIELDS = RecordReader.fieldNames(TaskApi.ExecRe
         }
         AuditLog.asked(context, audited);
         // Read here and not by Routes, so that the audit log also has the command of an invalid request.
-var given = RecordReader.REQUEST.read(JsonBody.tree(body), TaskApi.ExecRequest.class);
-var request = new ExecRequest(given.command(), new TreeMap<>(given.env().orElse(Map.of())), given.tty().map(tty -> new TerminalSize(tty.rows(), tty.columns())));
+        var given = RecordReader.REQUEST.read(JsonBody.tree(body), TaskApi.ExecRequest.class);
+        var request = new ExecRequest(
+                given.command(),
+                new TreeMap<>(given.env().orElse(Map.of())),
+                given.tty().map(tty -> new TerminalSize(tty.rows(), tty.columns())));
         var key =
                 new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
         var published = master.loop().published();

@@ -19,8 +19,6 @@ import io.moorage.protocol.api.TaskApi;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,15 +60,17 @@ public final class FileRoutes implements Feature {
     }
 
     private static void answerListing(RoutingContext context, ToMaster.FileListing listing) {
-if (!listing.error().isEmpty()) {
-Answers.message(context.response(), 404, listing.error());
-return;
-}
-var entries = listing.entries().stream().map(entry -> new TaskApi.FileEntry(entry.path(), entry.directory(), entry.size(), entry.modifiedMillis()));
-Answers.json(context, 200, new TaskApi.FileList(entries.toList()));
-}
+        if (!listing.error().isEmpty()) {
+            Answers.message(context.response(), 404, listing.error());
+            return;
+        }
+        var entries = listing.entries().stream()
+                .map(entry ->
+                        new TaskApi.FileEntry(entry.path(), entry.directory(), entry.size(), entry.modifiedMillis()));
+        Answers.json(context, 200, new TaskApi.FileList(entries.toList()));
+    }
 
-private void read(RoutingContext context) {
+    private void read(RoutingContext context) {
         var place = place(context);
         if (place.isEmpty()) {
             return;

@@ -11,7 +11,6 @@ import io.moorage.master.plugins.PluginHost;
 import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,6 @@ import io.moorage.engine.state.RestoreHold;
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.protocol.api.MembershipApi;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -44,7 +43,10 @@ final class ProblemFinder {
 
     /** Checks the document of {@code /moorage/v1/masters}. */
     ProblemFinder masters(List<MembershipApi.Master> masters) {
-var silent = masters.stream().filter(master -> master.state().equals("SILENT")).map(MembershipApi.Master::address).toList();
+        var silent = masters.stream()
+                .filter(master -> master.state().equals("SILENT"))
+                .map(MembershipApi.Master::address)
+                .toList();
         int responding = masters.size() - silent.size();
         int quorum = masters.size() / 2 + 1;
         for (var address : silent) {

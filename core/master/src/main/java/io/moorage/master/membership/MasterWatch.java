@@ -5,8 +5,6 @@ import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.api.MembershipApi;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -79,10 +77,13 @@ final class MasterWatch {
     MembershipApi.Master describe(MasterAddress member, Map<String, Long> lags) {
         boolean self = member.equals(peers.self());
         boolean responded = responded(member, SILENCE_MAX);
-        return new MembershipApi.Master(member.toString(),
-            self ? "LEADS" : responded ? "STANDS_BY" : "SILENT",
-            silence(member).filter(any -> !responded).map(Duration::toMillis),
-            self ? Optional.of(0L) : Optional.ofNullable(lags.get(member.member().name())),
-            List.copyOf(self ? Capabilities.MASTER : capabilities.of(member)));
+        return new MembershipApi.Master(
+                member.toString(),
+                self ? "LEADS" : responded ? "STANDS_BY" : "SILENT",
+                silence(member).filter(any -> !responded).map(Duration::toMillis),
+                self
+                        ? Optional.of(0L)
+                        : Optional.ofNullable(lags.get(member.member().name())),
+                List.copyOf(self ? Capabilities.MASTER : capabilities.of(member)));
     }
 }

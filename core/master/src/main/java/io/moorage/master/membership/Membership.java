@@ -11,7 +11,6 @@ import io.moorage.registry.RaftRegistry;
 import io.moorage.trust.MasterTrust;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -75,12 +74,13 @@ public final class Membership {
 
     /** The masters as the leader sees them. */
     public MembershipApi.MasterList masters() {
-var lags = group().map(GroupAdmin::lags).orElse(Map.of());
-var masters = peers.members().stream().map(member -> watch.describe(member, lags));
-return new MembershipApi.MasterList(masters.toList(), peers.term(), peers.clusterId().map(ClusterId::value));
-}
+        var lags = group().map(GroupAdmin::lags).orElse(Map.of());
+        var masters = peers.members().stream().map(member -> watch.describe(member, lags));
+        return new MembershipApi.MasterList(
+                masters.toList(), peers.term(), peers.clusterId().map(ClusterId::value));
+    }
 
-/** Hands leadership to another master, if this one leads. Blocks for a few seconds at most. */
+    /** Hands leadership to another master, if this one leads. Blocks for a few seconds at most. */
     public void handOver() {
         var group = group();
         if (group.isPresent()) {

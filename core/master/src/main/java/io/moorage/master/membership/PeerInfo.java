@@ -55,8 +55,12 @@ public record PeerInfo(
     /** This master's report; empty until its registry has started. */
     public static Optional<PeerApi.Peer> describe(Peers peers) {
         return peers.clusterId()
-                .map(id -> new PeerApi.Peer(id.value(), peers.self().toString(), peers.isMember() ? peers.addresses() : List.of(), List.copyOf(Capabilities.MASTER)));
-}
+                .map(id -> new PeerApi.Peer(
+                        id.value(),
+                        peers.self().toString(),
+                        peers.isMember() ? peers.addresses() : List.of(),
+                        List.copyOf(Capabilities.MASTER)));
+    }
 
     /**
      * Returns the report of the first master that is a member of a cluster. If one is required, retries until a master

@@ -6,33 +6,23 @@ import io.moorage.api.secret.SecretStore;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
-import io.moorage.master.identity.Authority;
-import io.moorage.master.identity.Caller;
-import io.moorage.master.loop.MasterLoop;
-import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.JsonBody;
-import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.SecretApi;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The routes that set, list and remove secrets. None returns a value. */
 public record SecretRoutes(Secrets secrets) implements Feature {
-@Override
+    @Override
     public void mount(Routes routes) {
         routes.handle(SecretApi.LIST_SECRETS, call -> call.respond(list(call)));
         routes.handle(SecretApi.SET_SECRET, this::set);
@@ -41,23 +31,34 @@ public record SecretRoutes(Secrets secrets) implements Feature {
     }
 
     private SecretApi.SecretList list(Call<?, ?> call) {
-var only = call.context().queryParam("role");
-var sight = call.master().authority().sight(call.caller());
-Predicate<Role> shown = role -> sight.role(role) && (only.isEmpty() || only.contains(role.value()));
+        var only = call.context().queryParam("role");
+        var sight = call.master().authority().sight(call.caller());
+        Predicate<Role> shown = role -> sight.role(role) && (only.isEmpty() || only.contains(role.value()));
         var keyIds = secrets.cipher().keys().ids();
         var stored = call.published().state().decided().secrets().values().stream()
                 .filter(secret -> shown.test(secret.id().role()))
                 .sorted(Comparator.comparing(
                         StoredSecret::id,
                         Comparator.comparing(SecretId::role, Role.BY_TREE).thenComparing(SecretId::name)))
-                .map(secret -> new SecretApi.Secret(secret.id().name(), secret.id().role().value(), secret.updatedAt(), keyIds.contains(secret.keyId())));
-var waiting = secrets.resolver().waiting().stream()
+                .map(secret -> new SecretApi.Secret(
+                        secret.id().name(),
+                        secret.id().role().value(),
+                        secret.updatedAt(),
+                        keyIds.contains(secret.keyId())));
+        var waiting = secrets.resolver().waiting().stream()
                 .filter(wait -> shown.test(wait.role()))
-                .collect(Collectors.groupingBy(wait -> List.of(wait.role(), wait.name(), wait.task().frameworkId(), wait.message())))
-                .values().stream()
+                .collect(Collectors.groupingBy(
+                        wait -> List.of(wait.role(), wait.name(), wait.task().frameworkId(), wait.message())))
+                .values()
+                .stream()
                 .map(same -> {
                     var wait = same.getFirst();
-                    return new SecretApi.SecretWait(wait.name(), wait.role().value(), wait.task().frameworkId().value(), wait.message(), same.size());
+                    return new SecretApi.SecretWait(
+                            wait.name(),
+                            wait.role().value(),
+                            wait.task().frameworkId().value(),
+                            wait.message(),
+                            same.size());
                 });
         return new SecretApi.SecretList(stored.toList(), waiting.toList());
     }
@@ -65,7 +66,10 @@ var waiting = secrets.resolver().waiting().stream()
     private void set(Call<SecretApi.SecretValue, ?> call) {
         var secret = secrets.cipher().encrypt(id(call), value(call.body()), Instant.now());
         var eventLoop = call.master().vertx().getOrCreateContext();
-        secrets.exchange().shareCurrent().onComplete(shared -> eventLoop.runOnContext(nothing -> call.submit(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
+        secrets.exchange()
+                .shareCurrent()
+                .onComplete(shared -> eventLoop.runOnContext(
+                        nothing -> call.submit(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
     }
 
     /** Reads the role and name, and records them for the audit log. A token with one role implies that role. */
@@ -83,15 +87,17 @@ var waiting = secrets.resolver().waiting().stream()
         }
         Blob value;
         try {
-            value = body.value().map(Blob::utf8).orElseGet(() -> Blob.of(Base64.getDecoder().decode(body.base64().orElseThrow())));
+            value = body.value()
+                    .map(Blob::utf8)
+                    .orElseGet(() ->
+                            Blob.of(Base64.getDecoder().decode(body.base64().orElseThrow())));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Field 'base64' is not valid base64.", e);
         }
-if (value.length() == 0 || value.length() > SecretStore.VALUE_BYTES_MAX) {
+        if (value.length() == 0 || value.length() > SecretStore.VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "The value must have 1 to %d bytes.".formatted(SecretStore.VALUE_BYTES_MAX));
         }
         return value;
     }
-
-    }
+}

@@ -5,7 +5,6 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.json.RecordWriter;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +18,10 @@ public final class AgentPluginsJson {
         return state.decided().agents().values().stream()
                 .flatMap(agent -> state.live().agent(agent).stream()
                         .flatMap(AgentPluginsJson::entries)
-                        .map(entry -> new PluginApi.PluginOnAgent(entry, agent.id().value(), agent.hostname())))
-                .sorted(Comparator.comparing((PluginApi.PluginOnAgent entry) -> entry.plugin().id())
+                        .map(entry ->
+                                new PluginApi.PluginOnAgent(entry, agent.id().value(), agent.hostname())))
+                .sorted(Comparator.comparing((PluginApi.PluginOnAgent entry) ->
+                                entry.plugin().id())
                         .thenComparing(PluginApi.PluginOnAgent::hostname))
                 .toList();
     }
@@ -31,7 +32,11 @@ public final class AgentPluginsJson {
 
     public static Stream<PluginApi.AgentPlugin> entries(LiveAgent agent) {
         return agent.info().plugins().stream()
-                .map(plugin -> new PluginApi.AgentPlugin(plugin.id(), plugin.version(), plugin.sha256(), plugin.provides(),
+                .map(plugin -> new PluginApi.AgentPlugin(
+                        plugin.id(),
+                        plugin.version(),
+                        plugin.sha256(),
+                        plugin.provides(),
                         agent.connected() ? plugin.state() : "UNKNOWN",
                         agent.connected() ? plugin.reason() : "The agent is disconnected."));
     }

@@ -13,8 +13,6 @@ import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.AgentLinkApi;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,17 +36,21 @@ public record AccessRoute(MasterLoop loop, Authority authority, Gate gate) imple
     }
 
     private void handle(RoutingContext context) {
-var caller = Caller.of(context);
-var sight = authority.sight(caller);
-boolean all = sight == Sight.ALL;
-var access = new AgentLinkApi.Access(rights(caller, sight), caller.principal(),
-all ? Optional.empty() : Optional.of(ids(id -> sees(sight, id))),
-all ? Optional.empty() : Optional.of(reservedRoles(sight)),
-all && authority.allSandboxes(caller) ? Optional.empty() : Optional.of(ids(id -> sees(sight, id) && authority.sandbox(caller, id))));
-Answers.json(context, 200, access);
-}
+        var caller = Caller.of(context);
+        var sight = authority.sight(caller);
+        boolean all = sight == Sight.ALL;
+        var access = new AgentLinkApi.Access(
+                rights(caller, sight),
+                caller.principal(),
+                all ? Optional.empty() : Optional.of(ids(id -> sees(sight, id))),
+                all ? Optional.empty() : Optional.of(reservedRoles(sight)),
+                all && authority.allSandboxes(caller)
+                        ? Optional.empty()
+                        : Optional.of(ids(id -> sees(sight, id) && authority.sandbox(caller, id))));
+        Answers.json(context, 200, access);
+    }
 
-private List<String> rights(Caller caller, Sight sight) {
+    private List<String> rights(Caller caller, Sight sight) {
         var rights = new ArrayList<String>();
         PATHS.stream().filter(path -> authority.reads(caller, path)).forEach(rights::add);
         // These show each what is theirs, so whom a token confines to roles may read them, too.
@@ -88,13 +90,15 @@ private List<String> rights(Caller caller, Sight sight) {
                 .distinct()
                 .filter(sight::role)
                 .map(Role::value)
-                .sorted().toList();
+                .sorted()
+                .toList();
     }
 
     private List<String> ids(Predicate<FrameworkId> wanted) {
         return loop.published().state().decided().frameworks().keySet().stream()
                 .filter(wanted)
                 .map(FrameworkId::value)
-                .sorted().toList();
+                .sorted()
+                .toList();
     }
 }

@@ -1,30 +1,17 @@
 package io.moorage.master.tokens;
 
-import io.moorage.master.server.Call;
 import io.moorage.api.Role;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.command.Command;
-import io.moorage.engine.effect.RefusalCode;
 import io.moorage.master.identity.Action;
-import io.moorage.master.identity.Caller;
-import io.moorage.master.identity.Visible;
-import io.moorage.master.loop.MasterLoop;
-import io.moorage.master.server.Answers;
+import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.JsonBody;
-import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.Routes;
-import io.moorage.master.server.Sequence;
 import io.moorage.protocol.api.TokenApi;
-import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Creates, lists and revokes tokens. Only the response to its creation contains the token itself. */
 public record TokenRoutes(TokenIssuer issuer) implements Feature {
@@ -50,13 +37,17 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
         var request = call.body();
         var roles = request.roles().orElse(List.of()).stream().map(Role::new).distinct();
         var lifetime = Duration.ofSeconds(Math.min(request.ttlSeconds().longValue(), Integer.MAX_VALUE));
-        var token = issuer.make(request.principal(), roles.toList(), request.readOnly().orElse(false), lifetime);
+        var token = issuer.make(
+                request.principal(), roles.toList(), request.readOnly().orElse(false), lifetime);
         call.context().response().putHeader("cache-control", "no-store");
-        call.submit(ticket -> new Command.IssueToken(ticket, token), new TokenApi.CreatedToken(describe(token), issuer.text(token)));
+        call.submit(
+                ticket -> new Command.IssueToken(ticket, token),
+                new TokenApi.CreatedToken(describe(token), issuer.text(token)));
     }
 
     private static TokenApi.Token describe(IssuedToken token) {
         var roles = token.roles().stream().map(Role::value).toList();
-        return new TokenApi.Token(token.id(), token.principal(), roles, token.readOnly(), token.issuedAt(), token.expiresAt());
+        return new TokenApi.Token(
+                token.id(), token.principal(), roles, token.readOnly(), token.issuedAt(), token.expiresAt());
     }
 }

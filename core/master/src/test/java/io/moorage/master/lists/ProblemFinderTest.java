@@ -6,8 +6,6 @@ import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.workload.json.JsonText;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -55,12 +55,22 @@ public final class AgentLinkApi {
 
     public record Leader(String clusterId, long term, String leader) {}
 
-    public record AgentCertificate(@Field("In PEM format.") String certificate, @Field("In PEM format.") String authority) {}
+    public record AgentCertificate(
+            @Field("In PEM format.") String certificate,
+            @Field("In PEM format.") String authority) {}
 
-    public record Access(List<String> rights, Optional<String> principal,
-      @Field("The IDs of the frameworks whose tasks are visible; absent if all are.") Optional<List<String>> frameworks,
-      @Field("The roles whose reservations and volumes are visible; absent if all are.") Optional<List<String>> roles,
-      @Field("The IDs of the frameworks whose files are readable; absent if all are.") Optional<List<String>> sandboxes) {}
+    public record Access(
+            List<String> rights,
+            Optional<String> principal,
+
+            @Field("The IDs of the frameworks whose tasks are visible; absent if all are.")
+            Optional<List<String>> frameworks,
+
+            @Field("The roles whose reservations and volumes are visible; absent if all are.")
+            Optional<List<String>> roles,
+
+            @Field("The IDs of the frameworks whose files are readable; absent if all are.")
+            Optional<List<String>> sandboxes) {}
 
     private AgentLinkApi() {}
 }

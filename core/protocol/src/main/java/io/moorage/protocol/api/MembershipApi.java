@@ -1,6 +1,5 @@
 package io.moorage.protocol.api;
 
-import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.MANAGE_MASTERS;
 import static io.moorage.protocol.Permission.READ;
 
@@ -25,8 +24,15 @@ public final class MembershipApi {
 
     public record MasterList(List<Master> masters, long term, Optional<String> clusterId) {}
 
-    public record Master(String address, @Field(oneOf = {"LEADS", "STANDS_BY", "SILENT"}) String state, Optional<Long> silentMillis,
-       @Field("The number of committed log entries that this master lacks.") Optional<Long> lag, List<String> capabilities) {}
+    public record Master(
+            String address,
+            @Field(oneOf = {"LEADS", "STANDS_BY", "SILENT"}) String state,
+            Optional<Long> silentMillis,
+
+            @Field("The number of committed log entries that this master lacks.")
+            Optional<Long> lag,
+
+            List<String> capabilities) {}
 
     private MembershipApi() {}
 }

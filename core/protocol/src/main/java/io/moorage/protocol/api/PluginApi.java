@@ -34,13 +34,28 @@ public final class PluginApi {
             .accepts(RestartRequest.class)
             .returns(Plugin.class);
 
-    public record PluginList(List<Plugin> plugins, @Field(name = "agent_plugins") List<PluginOnAgent> agentPlugins) {}
+    public record PluginList(
+            List<Plugin> plugins,
+            @Field(name = "agent_plugins") List<PluginOnAgent> agentPlugins) {}
 
-    public record Plugin(String id, String version, String source, boolean bundled, String sha256,
-        @Field(name = "out_of_process") boolean outOfProcess,
-        @Field("The process in which the plugin runs.") String place, String state, String reason, List<String> paths, String framework,
-        @Field("The number of callbacks that threw an exception.") long errors,
-        @Field("The number of queued events.") int mailbox, List<PluginStop> stops) {
+    public record Plugin(
+            String id,
+            String version,
+            String source,
+            boolean bundled,
+            String sha256,
+            @Field(name = "out_of_process") boolean outOfProcess,
+            @Field("The process in which the plugin runs.") String place,
+            String state,
+            String reason,
+            List<String> paths,
+            String framework,
+
+            @Field("The number of callbacks that threw an exception.")
+            long errors,
+
+            @Field("The number of queued events.") int mailbox,
+            List<PluginStop> stops) {
         /** Returns the ID, or the file name if the zip is unreadable. */
         public String name() {
             return id.isEmpty() ? source.substring(source.lastIndexOf('/') + 1) : id;
@@ -53,9 +68,14 @@ public final class PluginApi {
 
     public record PluginOnAgent(@Field(inline = true) AgentPlugin plugin, String agent, String hostname) {}
 
-    public record InstallRequest(String file, String sha256, @Field(schema = "PluginSettings") Optional<JsonNode> settings) {}
+    public record InstallRequest(
+            String file,
+            String sha256,
+            @Field(schema = "PluginSettings") Optional<JsonNode> settings) {}
 
-    public record RestartRequest(@Field(schema = "PluginSettings") Optional<JsonNode> settings, @Field(name = "out_of_process") Optional<Boolean> outOfProcess) {}
+    public record RestartRequest(
+            @Field(schema = "PluginSettings") Optional<JsonNode> settings,
+            @Field(name = "out_of_process") Optional<Boolean> outOfProcess) {}
 
     private PluginApi() {}
 }

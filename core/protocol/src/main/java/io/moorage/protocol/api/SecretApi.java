@@ -1,7 +1,6 @@
 package io.moorage.protocol.api;
 
 import static io.moorage.protocol.Consistency.LEADER;
-import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
@@ -43,7 +42,9 @@ public final class SecretApi {
 
     public record SecretWait(String name, String role, String frameworkId, String message, int tasks) {}
 
-    public record SecretValue(@Field("Required unless `base64` is given.") Optional<String> value, Optional<String> base64) implements Confidential {}
+    public record SecretValue(
+            @Field("Required unless `base64` is given.") Optional<String> value, Optional<String> base64)
+            implements Confidential {}
 
     private SecretApi() {}
 }

@@ -63,11 +63,14 @@ public final class TaskApi {
 
     public record FileEntry(String path, boolean directory, long size, long modifiedMillis) {}
 
-    public record ExecRequest(List<String> command, Optional<Map<String, String>> env, Optional<ExecTerminal> tty) implements Confidential {}
+    public record ExecRequest(List<String> command, Optional<Map<String, String>> env, Optional<ExecTerminal> tty)
+            implements Confidential {}
 
     public record ExecTerminal(int rows, int columns) {}
 
-    public record ExecTicket(@Field("Open a WebSocket to this path within 30 seconds.") String path) {}
+    public record ExecTicket(
+            @Field("Open a WebSocket to this path within 30 seconds.")
+            String path) {}
 
     private TaskApi() {}
 }

@@ -1,6 +1,5 @@
 package io.moorage.protocol.api;
 
-import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
@@ -13,10 +12,12 @@ import java.util.Optional;
 
 /** Access tokens. */
 public final class TokenApi {
-    public static final Operation<Empty, TokenList> LIST_TOKENS = Operation.get("/tokens", READ, "List the access tokens")
+    public static final Operation<Empty, TokenList> LIST_TOKENS = Operation.get(
+                    "/tokens", READ, "List the access tokens")
             .returns(200, "The tokens that the caller may revoke.", TokenList.class);
 
-    public static final Operation<TokenRequest, CreatedToken> CREATE_TOKEN = Operation.post("/tokens", WRITE, "Create an access token")
+    public static final Operation<TokenRequest, CreatedToken> CREATE_TOKEN = Operation.post(
+                    "/tokens", WRITE, "Create an access token")
             .accepts(TokenRequest.class)
             .returns(200, "The only response that contains the token itself.", CreatedToken.class);
 
@@ -26,9 +27,14 @@ public final class TokenApi {
 
     public record TokenList(List<Token> tokens) {}
 
-    public record Token(String id, String principal, List<String> roles, boolean readOnly, Instant issuedAt, Instant expiresAt) {}
+    public record Token(
+            String id, String principal, List<String> roles, boolean readOnly, Instant issuedAt, Instant expiresAt) {}
 
-    public record TokenRequest(String principal, @Field("A fraction is ignored.") Number ttlSeconds, Optional<Boolean> readOnly, Optional<List<String>> roles) {}
+    public record TokenRequest(
+            String principal,
+            @Field("A fraction is ignored.") Number ttlSeconds,
+            Optional<Boolean> readOnly,
+            Optional<List<String>> roles) {}
 
     public record CreatedToken(@Field(inline = true) Token details, String token) {}
 

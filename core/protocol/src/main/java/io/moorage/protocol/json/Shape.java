@@ -31,7 +31,7 @@ enum Shape {
             Map.entry(Long.class, LONG),
             Map.entry(double.class, NUMBER),
             Map.entry(Double.class, NUMBER),
-Map.entry(Number.class, NUMBER),
+            Map.entry(Number.class, NUMBER),
             Map.entry(Duration.class, SECONDS),
             Map.entry(Instant.class, TIME),
             Map.entry(List.class, LIST),

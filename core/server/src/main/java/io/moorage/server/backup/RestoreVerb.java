@@ -70,13 +70,17 @@ public final class RestoreVerb extends AskingVerb {
         if (allowEdits) {
             send(ApiRequest.of(BackupApi.ALLOW_RESTORE_EDITS), "Cannot allow edits.");
         }
-        code.ifPresent(given -> send(ApiRequest.of(BackupApi.CONFIRM_RESTORE).query("code", given), "Cannot confirm the restore."));
+        code.ifPresent(given ->
+                send(ApiRequest.of(BackupApi.CONFIRM_RESTORE).query("code", given), "Cannot confirm the restore."));
         print(send(ApiRequest.of(BackupApi.GET_RESTORE_REPORT), "Cannot get the restore report."));
         return ExitCode.OK;
     }
 
     public static boolean isHeld(MasterClient master) {
-        return master.get(BackupApi.GET_RESTORE_STATUS.url()).json().path("held").asBoolean();
+        return master.get(BackupApi.GET_RESTORE_STATUS.url())
+                .json()
+                .path("held")
+                .asBoolean();
     }
 
     private JsonNode send(ApiRequest<?, ?> request, String failure) {

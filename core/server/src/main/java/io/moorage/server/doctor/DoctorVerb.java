@@ -16,7 +16,6 @@ import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.server.backup.RestoreVerb;
-import io.moorage.server.plugins.PluginTables;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -92,7 +91,12 @@ public final class DoctorVerb extends AskingVerb {
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
             String state = plugin.path("state").asText("").toLowerCase(Locale.ROOT);
-            String sentence = "'%s' is %s.".formatted(RecordReader.RESPONSE.read(plugin, PluginApi.Plugin.class).name(), state);
+            String sentence = "'%s' is %s."
+                    .formatted(
+                            RecordReader.RESPONSE
+                                    .read(plugin, PluginApi.Plugin.class)
+                                    .name(),
+                            state);
             if (List.of("running", "standby").contains(state)) {
                 good("plugin", sentence);
                 policyViolations(master, plugin.path("id").asText());
@@ -107,7 +111,9 @@ public final class DoctorVerb extends AskingVerb {
                         "plugin",
                         "'%s' on %s: %s"
                                 .formatted(
-                                        RecordReader.RESPONSE.read(plugin, PluginApi.Plugin.class).name(),
+                                        RecordReader.RESPONSE
+                                                .read(plugin, PluginApi.Plugin.class)
+                                                .name(),
                                         plugin.path("hostname").asText(),
                                         plugin.path("reason").asText()));
             }

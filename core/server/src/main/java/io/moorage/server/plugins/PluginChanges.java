@@ -92,21 +92,25 @@ public final class PluginChanges {
     private JsonNode installOnMaster(Path file, SettingChanges settings, String failure) {
         var client = master.get();
         var copied = OperatorZips.of(client.address(), data, surroundings).copy(file);
-        var request = ApiRequest.of(PluginApi.INSTALL_PLUGIN).with(new PluginApi.InstallRequest(copied.name(), copied.sha256(), patch(settings)));
-var response = client.send(request);
-if (!response.ok() && !response.unavailable()) {
+        var request = ApiRequest.of(PluginApi.INSTALL_PLUGIN)
+                .with(new PluginApi.InstallRequest(copied.name(), copied.sha256(), patch(settings)));
+        var response = client.send(request);
+        if (!response.ok() && !response.unavailable()) {
             copied.undo();
         }
         var plugin = request.read(checked(response, failure, REMEDY));
-print.accept("%s %s is running, SHA-256 %s.".formatted(plugin.id(), plugin.version(), plugin.sha256()));
-print.accept("Framework: '%s'. HTTP paths: %s.".formatted(plugin.framework(), plugin.paths().isEmpty() ? "none" : String.join(", ", plugin.paths())));
-printKinds(client, plugin.id());
-return response.json();
-}
+        print.accept("%s %s is running, SHA-256 %s.".formatted(plugin.id(), plugin.version(), plugin.sha256()));
+        print.accept("Framework: '%s'. HTTP paths: %s."
+                .formatted(plugin.framework(), plugin.paths().isEmpty() ? "none" : String.join(", ", plugin.paths())));
+        printKinds(client, plugin.id());
+        return response.json();
+    }
 
-/** A master of 0.1 has no such route, and its response names no kinds. */
+    /** A master of 0.1 has no such route, and its response names no kinds. */
     private void printKinds(MasterClient client, String id) {
-        var kinds = Json.elements(client.get(WorkloadApi.LIST_WORKLOAD_KINDS.url()).json().path("kinds")).stream()
+        var kinds = Json.elements(
+                        client.get(WorkloadApi.LIST_WORKLOAD_KINDS.url()).json().path("kinds"))
+                .stream()
                 .filter(kind -> kind.path("plugin").asText().equals(id))
                 .map(kind -> kind.path("name").asText())
                 .toList();
@@ -126,7 +130,10 @@ return response.json();
                     .formatted(id, Words.count(done.size(), "agent")));
         }
         if (onMaster || done.isEmpty()) {
-            merge(output, checked(master.get().send(ApiRequest.of(PluginApi.REMOVE_PLUGIN, id)), failure).json());
+            merge(
+                    output,
+                    checked(master.get().send(ApiRequest.of(PluginApi.REMOVE_PLUGIN, id)), failure)
+                            .json());
             print.accept("Removed plugin '%s'.".formatted(id));
         }
         return output;
@@ -148,12 +155,14 @@ return response.json();
             printProblems(done);
         }
         if (onMaster || done.isEmpty()) {
-            var request = ApiRequest.of(PluginApi.RESTART_PLUGIN, id).with(new PluginApi.RestartRequest(patch(settings), outOfProcess));
-var response = checked(master.get().send(request), failure);
-var plugin = request.read(response);
-print.accept("Restarted %s %s%s.".formatted(id, plugin.version(), plugin.outOfProcess() ? " in " + plugin.place() : ""));
-merge(output, response.json());
-}
+            var request = ApiRequest.of(PluginApi.RESTART_PLUGIN, id)
+                    .with(new PluginApi.RestartRequest(patch(settings), outOfProcess));
+            var response = checked(master.get().send(request), failure);
+            var plugin = request.read(response);
+            print.accept("Restarted %s %s%s."
+                    .formatted(id, plugin.version(), plugin.outOfProcess() ? " in " + plugin.place() : ""));
+            merge(output, response.json());
+        }
         return output;
     }
 
@@ -206,13 +215,13 @@ merge(output, response.json());
 
     /** Omits empty settings, which a master of the first release would reject. */
     private static Optional<JsonNode> patch(SettingChanges settings) {
-var patch = Json.object();
-settings.unset().forEach(patch::putNull);
-settings.set().forEach(patch::put);
-return patch.isEmpty() ? Optional.empty() : Optional.of(patch);
-}
+        var patch = Json.object();
+        settings.unset().forEach(patch::putNull);
+        settings.set().forEach(patch::put);
+        return patch.isEmpty() ? Optional.empty() : Optional.of(patch);
+    }
 
-private static ObjectNode json(Map<Path, AgentPluginStatus> done) {
+    private static ObjectNode json(Map<Path, AgentPluginStatus> done) {
         var output = Json.object();
         done.forEach((agent, plugin) -> output.put("id", plugin.id())
                 .withArrayProperty("agents")

@@ -1,10 +1,7 @@
 package io.moorage.server.plugins;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.PluginApi;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +15,8 @@ public final class PluginTables {
     /** Returns the non-empty tables for a response of the plugins route. */
     public static List<Table> of(PluginApi.PluginList response) {
         var onMaster = response.plugins();
-var onAgents = response.agentPlugins();
-var tables = new ArrayList<Table>();
+        var onAgents = response.agentPlugins();
+        var tables = new ArrayList<Table>();
         if (!onMaster.isEmpty()) {
             tables.add(master(onMaster));
         }
@@ -51,8 +48,9 @@ var tables = new ArrayList<Table>();
     private static Table agents(List<PluginApi.PluginOnAgent> plugins) {
         var table = new Table("AGENT PLUGIN", "VERSION", "STATE", "AGENT", "HOST", "SHA-256", "PROVIDES", "REASON");
         for (var entry : plugins) {
-var plugin = entry.plugin();
-table.row(plugin.id(),
+            var plugin = entry.plugin();
+            table.row(
+                    plugin.id(),
                     plugin.version(),
                     plugin.state().toLowerCase(Locale.ROOT),
                     entry.agent().substring(entry.agent().lastIndexOf('-') + 1),
@@ -68,16 +66,13 @@ table.row(plugin.id(),
         var table = new Table("STOPPED AT", "PLUGIN", "REASON");
         for (var plugin : plugins) {
             for (var stop : plugin.stops()) {
-                table.row(
-                        stop.at().toString(),
-                        plugin.name(),
-                        stop.reason());
+                table.row(stop.at().toString(), plugin.name(), stop.reason());
             }
         }
         return table;
     }
 
     private static String hash(String sha256) {
-return sha256.substring(0, Math.min(HASH_DIGITS, sha256.length()));
+        return sha256.substring(0, Math.min(HASH_DIGITS, sha256.length()));
     }
 }

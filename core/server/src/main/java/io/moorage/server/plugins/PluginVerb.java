@@ -154,8 +154,11 @@ public final class PluginVerb extends AskingVerb {
     }
 
     private void list() {
-        var plugins = call(ApiRequest.of(PluginApi.LIST_PLUGINS), "Cannot list the plugins.", "Run 'moor doctor' to diagnose the problem.");
-var tables = PluginTables.of(plugins);
+        var plugins = call(
+                ApiRequest.of(PluginApi.LIST_PLUGINS),
+                "Cannot list the plugins.",
+                "Run 'moor doctor' to diagnose the problem.");
+        var tables = PluginTables.of(plugins);
         if (tables.isEmpty()) {
             say("No plugins are installed. Install one with 'moor plugin install FILE'.");
         } else {

@@ -1,6 +1,5 @@
 package io.moorage.server.tokens;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
@@ -22,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -131,7 +129,9 @@ public final class TokenVerb extends AskingVerb {
 
     private ExitCode create() {
         var principal = named("create", "moor token create ann --ttl 12h");
-        var request = ApiRequest.of(TokenApi.CREATE_TOKEN).with(new TokenApi.TokenRequest(principal, Ttl.parse(ttl).toSeconds(), Optional.of(readOnly), Optional.of(roles)));
+        var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
+                .with(new TokenApi.TokenRequest(
+                        principal, Ttl.parse(ttl).toSeconds(), Optional.of(readOnly), Optional.of(roles)));
         var answer = ask(request).orFail("Cannot create the token.", "Run 'moor help token' for usage.");
         var created = request.read(answer);
         var token = created.token();
@@ -153,8 +153,7 @@ public final class TokenVerb extends AskingVerb {
     }
 
     private ExitCode list() {
-        var answer = ask(LIST)
-                .orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
+        var answer = ask(LIST).orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         var tokens = LIST.read(answer).tokens();
         if (tokens.isEmpty()) {
@@ -176,11 +175,9 @@ public final class TokenVerb extends AskingVerb {
 
     private ExitCode revoke() {
         var wanted = named("revoke", "moor token revoke ann");
-        var known = ask(LIST)
-                .orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
+        var known = ask(LIST).orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
         var ids = LIST.read(known).tokens().stream()
-                .filter(token -> wanted.equals(token.id())
-                        || wanted.equals(token.principal()))
+                .filter(token -> wanted.equals(token.id()) || wanted.equals(token.principal()))
                 .map(TokenApi.Token::id)
                 .toList();
         if (ids.isEmpty()) {

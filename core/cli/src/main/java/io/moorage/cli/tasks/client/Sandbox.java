@@ -88,7 +88,11 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
     }
 
     private String path(String file, long offset) {
-        var request = ApiRequest.of(TaskApi.READ_FILE, frameworkId, taskId).query("path", file).query("offset", offset);
-return agentId.map(agent -> request.query("agent", agent)).orElse(request).url();
-}
+        var request = ApiRequest.of(TaskApi.READ_FILE, frameworkId, taskId)
+                .query("path", file)
+                .query("offset", offset);
+        return agentId.map(agent -> request.query("agent", agent))
+                .orElse(request)
+                .url();
+    }
 }

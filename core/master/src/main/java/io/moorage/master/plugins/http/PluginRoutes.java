@@ -3,9 +3,6 @@ package io.moorage.master.plugins.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.SettingChanges;
-import io.moorage.master.identity.Authority;
-import io.moorage.master.identity.Caller;
-import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.master.plugins.status.PluginActionException;
 import io.moorage.master.plugins.status.PluginStatus;
@@ -13,21 +10,16 @@ import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HoldGuard;
-import io.moorage.master.server.JsonBody;
 import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.Routes;
 import io.moorage.master.server.Sequence;
 import io.moorage.master.state.AgentPluginsJson;
 import io.moorage.protocol.api.PluginApi;
-import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -36,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /** The routes that list plugins, and install, remove and restart them. A change is answered once it is committed and done. */
 record PluginRoutes(PluginHost plugins) implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(PluginRoutes.class);
-    
+
     @Override
     public void mount(Routes routes) {
         routes.handle(PluginApi.LIST_PLUGINS, call -> call.respond(list(call)));
@@ -51,7 +43,10 @@ record PluginRoutes(PluginHost plugins) implements Feature {
         });
         routes.handle(PluginApi.RESTART_PLUGIN, call -> {
             var id = new PluginId(call.parameter("pluginId"));
-            respond(call, plugins.restart(id, call.body().outOfProcess(), changes(call.body().settings())));
+            respond(
+                    call,
+                    plugins.restart(
+                            id, call.body().outOfProcess(), changes(call.body().settings())));
         });
     }
 
@@ -61,13 +56,27 @@ record PluginRoutes(PluginHost plugins) implements Feature {
                 .filter(plugin -> call.master().authority().seesPlugin(call.caller(), plugin.id()))
                 .map(PluginRoutes::describe);
         boolean agents = !call.query("agents").orElse("").equals("false");
-        return new PluginApi.PluginList(visible.toList(), agents ? AgentPluginsJson.of(call.published().state()) : List.of());
+        return new PluginApi.PluginList(
+                visible.toList(), agents ? AgentPluginsJson.of(call.published().state()) : List.of());
     }
 
     private static PluginApi.Plugin describe(PluginStatus plugin) {
         var stops = plugin.stops().stream().map(stop -> new PluginApi.PluginStop(stop.at(), stop.reason()));
-        return new PluginApi.Plugin(plugin.id(), plugin.version(), plugin.source(), plugin.bundled(), plugin.sha256(), plugin.outOfProcess(),
-            plugin.place(), plugin.state().name(), plugin.reason(), plugin.paths(), plugin.frameworkName(), plugin.errors(), plugin.mailbox(), stops.toList());
+        return new PluginApi.Plugin(
+                plugin.id(),
+                plugin.version(),
+                plugin.source(),
+                plugin.bundled(),
+                plugin.sha256(),
+                plugin.outOfProcess(),
+                plugin.place(),
+                plugin.state().name(),
+                plugin.reason(),
+                plugin.paths(),
+                plugin.frameworkName(),
+                plugin.errors(),
+                plugin.mailbox(),
+                stops.toList());
     }
 
     /** Reads the settings as a JSON merge patch: null deletes a stored value. */
