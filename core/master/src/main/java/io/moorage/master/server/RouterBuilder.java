@@ -86,7 +86,18 @@ public final class RouterBuilder {
         var first = ofPath.getFirst().operation();
         var otherMethods = byMethod.getOrDefault(
                 Operation.ANY_METHOD, rejecting(405, first.path(), first.permission(), first.standby()));
+        // PUT /secrets/ is a request for /secrets/{name*} with an empty name, although /secrets matches first.
+        var methodsBelow = operations().stream()
+                .filter(operation -> operation.path().startsWith(first.path())
+                        && pattern(operation).equals(pattern(first) + "/*"))
+                .map(Operation::method)
+                .filter(method -> !byMethod.containsKey(method))
+                .toList();
         router.route(pattern(first)).handler(context -> {
+            if (methodsBelow.contains(context.request().method().name())) {
+                context.next();
+                return;
+            }
             if (context.get(SELECTED) != null) {
                 context.fail(404);
                 return;
