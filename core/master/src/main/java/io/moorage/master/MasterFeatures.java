@@ -200,7 +200,6 @@ final class MasterFeatures implements LoopOutlet {
         var loop = context.loop();
         var visible = context.visible();
         var authority = context.authority();
-        var tickets = context.tickets();
         var links = agents.links();
         var excluded = config.limits().engine().allocation().fairShareExcluded();
         var workloads = new WorkloadIndex(vertx, plugins.host(), authority, plugins.responses()::ask);
@@ -227,8 +226,8 @@ final class MasterFeatures implements LoopOutlet {
                 new EventRoutes(context, replication.events(), replication.grid()),
                 new FrameworkRoutes(),
                 new RoleRoutes(),
-                new MaintenanceRoutes(vertx, visible, tickets),
-                new ReservationRoutes(vertx, visible, tickets),
+                new MaintenanceRoutes(),
+                new ReservationRoutes(),
                 new VolumeRoutes(context, volumes),
                 new SecretRoutes(secrets),
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),

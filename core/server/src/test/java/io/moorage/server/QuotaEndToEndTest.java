@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.Json;
+import io.moorage.protocol.api.VolumeApi;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ class QuotaEndToEndTest {
         var body = """
                 {"resources": [{"name": "mem", "type": "SCALAR", "scalar": {"value": 32},
                   "reservations": [{"type": "DYNAMIC", "role": "eng"}, {"type": "DYNAMIC", "role": "eng/web", "principal": "web"}]}]}""";
-        var answer = agents.decide(agents.find("A0"), "reserve", Optional.of(Json.read(body)));
+        var answer = master.post(VolumeApi.RESERVE.url(agents.find("A0")), Optional.of(Json.read(body)));
         assertThat(answer.ok()).as(answer.toString()).isTrue();
     }
 

@@ -3,7 +3,9 @@ package io.moorage.cli.agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
-import java.util.Optional;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.api.AgentApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -12,12 +14,12 @@ public abstract class AgentOrderVerb extends AskingVerb {
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
 
-    AgentOrderVerb(Surroundings surroundings) {
-        super(surroundings);
-    }
+    private final Operation<Empty, Empty> operation;
 
-    /** As the API calls it. */
-    abstract String order();
+    AgentOrderVerb(Surroundings surroundings, Operation<Empty, Empty> operation) {
+        super(surroundings);
+        this.operation = operation;
+    }
 
     /** What is so now. */
     abstract String done(String name);
@@ -27,7 +29,7 @@ public abstract class AgentOrderVerb extends AskingVerb {
         var agents = new Agents(master());
         String id = agents.find(agent);
         var name = agents.names().apply(id);
-        answer(agents.decide(id, order(), Optional.empty()).json());
+        answer(agents.decide(id, operation, new Empty()).json());
         say(done(name));
         return ExitCode.OK;
     }
@@ -35,12 +37,7 @@ public abstract class AgentOrderVerb extends AskingVerb {
     @Command(name = "deactivate", description = "Stop offering an agent's resources; its tasks keep running.")
     public static final class Deactivate extends AgentOrderVerb {
         public Deactivate(Surroundings surroundings) {
-            super(surroundings);
-        }
-
-        @Override
-        String order() {
-            return "deactivate";
+            super(surroundings, AgentApi.DEACTIVATE_AGENT);
         }
 
         @Override
@@ -52,12 +49,7 @@ public abstract class AgentOrderVerb extends AskingVerb {
     @Command(name = "reactivate", description = "Resume offers from a deactivated or drained agent.")
     public static final class Reactivate extends AgentOrderVerb {
         public Reactivate(Surroundings surroundings) {
-            super(surroundings);
-        }
-
-        @Override
-        String order() {
-            return "reactivate";
+            super(surroundings, AgentApi.REACTIVATE_AGENT);
         }
 
         @Override
@@ -72,12 +64,7 @@ public abstract class AgentOrderVerb extends AskingVerb {
             footer = {"", "This cannot be undone. If the agent reconnects, it kills its tasks and exits."})
     public static final class MarkGone extends AgentOrderVerb {
         public MarkGone(Surroundings surroundings) {
-            super(surroundings);
-        }
-
-        @Override
-        String order() {
-            return "gone";
+            super(surroundings, AgentApi.MARK_AGENT_GONE);
         }
 
         @Override

@@ -11,6 +11,10 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.ResourceJsonReader;
 import io.moorage.codec.ResourceJsonWriter;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.api.VolumeApi;
+import io.moorage.protocol.api.VolumeApi.VolumesRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,10 +29,17 @@ public final class AgentResources {
         this.id = id;
     }
 
-    /** Has the master apply an operation. */
-    public Answer convert(String operation, String field, Resources resources) {
-        JsonNode body = Json.object().set(field, Json.read(ResourceJsonWriter.text(resources)));
-        return agents.decide(id, operation, Optional.of(body));
+    /** Makes or releases a reservation. */
+    public Answer convert(Operation<VolumeApi.ResourcesRequest, Empty> operation, Resources resources) {
+        return agents.decide(id, operation, new VolumeApi.ResourcesRequest(json(resources)));
+    }
+
+    private static List<JsonNode> json(Resources resources) {
+        return Json.elements(Json.read(ResourceJsonWriter.text(resources)));
+    }
+
+    private static List<JsonNode> json(Resource resource) {
+        return json(Resources.of(List.of(resource)));
     }
 
     /** So much of what operations reserved for exactly that role, whoever made the reservation and whatever it refines. */
@@ -63,23 +74,18 @@ public final class AgentResources {
                 Optional.of(new Disk.Volume(path, Disk.Volume.Mode.RW)),
                 disk.kind().disk().flatMap(Disk::source));
         var made = Resource.of(Resources.DISK, size, disk.kind().on(Optional.of(mounted), false));
-        return convert("volumes/create", "volumes", Resources.of(List.of(made)));
+        return agents.decide(id, VolumeApi.CREATE_VOLUMES, new VolumesRequest(json(made)));
     }
 
     public Answer destroy(String role, String volume) {
-        return convert("volumes/destroy", "volumes", Resources.of(List.of(volume(role, volume))));
+        return agents.decide(id, VolumeApi.DESTROY_VOLUMES, new VolumesRequest(json(volume(role, volume))));
     }
 
-    /**
-     * Makes a volume larger or smaller.
-     *
-     * @param amount the field that says by how much
-     */
-    public Answer resize(String role, String volume, String operation, String amount, double mib) {
-        var found = Json.read(ResourceJsonWriter.text(Resources.of(List.of(volume(role, volume)))));
-        var body = Json.object().put(amount, mib);
-        body.set("volume", found.path(0));
-        return agents.decide(id, "volumes/" + operation, Optional.of(body));
+    public Answer resize(String role, String volume, boolean grow, double mib) {
+        var found = json(volume(role, volume)).getFirst();
+        return grow
+                ? agents.decide(id, VolumeApi.GROW_VOLUME, new VolumeApi.GrowRequest(mib, found))
+                : agents.decide(id, VolumeApi.SHRINK_VOLUME, new VolumeApi.ShrinkRequest(mib, found));
     }
 
     private Resource volume(String role, String volume) {

@@ -2,21 +2,24 @@ package io.moorage.cli.agents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.api.AgentApi;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The agents of a cluster, and what an operator decides of one. */
 public final class Agents {
-    private static final String ROOT = "/moorage/v1/agents";
-
     /** Operators must be able to find and remove an agent that a restarted master is waiting for. */
     private static final String PARTIAL = "?partial=true";
+
+    private static final String LIST = AgentApi.LIST_AGENTS.url() + PARTIAL;
 
     private final MasterClient master;
 
@@ -25,13 +28,13 @@ public final class Agents {
     }
 
     public JsonNode all() {
-        return master.get(ROOT + PARTIAL)
+        return master.get(LIST)
                 .orFail("Cannot list the agents.", "Run 'moor doctor' to diagnose the problem.")
                 .json();
     }
 
     public JsonNode one(String id) {
-        return master.get(ROOT + MasterClient.path(id) + PARTIAL)
+        return master.get(AgentApi.GET_AGENT.url(id) + PARTIAL)
                 .orFail("Cannot show agent '%s'.".formatted(id), "List the agents with 'moor agents'.")
                 .json();
     }
@@ -59,7 +62,7 @@ public final class Agents {
 
     /** Returns the IDs of the agents that {@link #find} would consider; none if the master rejects the request. */
     public List<String> matching(String name) {
-        return Json.elements(master.get(ROOT + PARTIAL).json().path("agents")).stream()
+        return Json.elements(master.get(LIST).json().path("agents")).stream()
                 .filter(agent -> isMeant(agent, name))
                 .map(agent -> agent.path("id").asText())
                 .toList();
@@ -67,7 +70,7 @@ public final class Agents {
 
     /** Returns a function from an agent's ID to the shortest name that selects it: its hostname, or the end of its ID. */
     public UnaryOperator<String> names() {
-        var agents = Json.elements(master.get(ROOT + PARTIAL).json().path("agents"));
+        var agents = Json.elements(master.get(LIST).json().path("agents"));
         return id -> agents.stream()
                 .filter(agent -> agent.path("id").asText().equals(id))
                 .flatMap(agent -> Stream.of(agent.path("hostname").asText(), id.substring(id.lastIndexOf('-') + 1)))
@@ -84,9 +87,10 @@ public final class Agents {
                 || agent.path("hostname").asText().equals(said);
     }
 
-    /** Decides; a refusal says why. */
-    public Answer decide(String id, String verb, Optional<JsonNode> body) {
-        return master.post(ROOT + MasterClient.path(id, verb), body)
+    /** Sends an operation whose path is {@code /agents/{agentId}/VERB}. */
+    public <Q> Answer decide(String id, Operation<Q, Empty> operation, Q body) {
+        var verb = operation.path().substring(AgentApi.GET_AGENT.path().length() + 1);
+        return master.send(ApiRequest.of(operation, id).with(body))
                 .orFail(
                         "The '%s' request for agent '%s' failed.".formatted(verb, names().apply(id)),
                         "Check the agent's status with 'moor agents'.");

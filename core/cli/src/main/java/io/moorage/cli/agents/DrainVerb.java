@@ -8,6 +8,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Words;
+import io.moorage.protocol.api.AgentApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,16 +59,15 @@ public final class DrainVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var body = Json.object().put("markGone", markGone);
-        deadline.map(text -> parsed("--deadline", text))
-                .ifPresent(time -> body.put("deadlineSeconds", time.toMillis() / 1000.0));
-        grace.map(text -> parsed("--grace", text))
-                .ifPresent(time -> body.put("maxGracePeriodSeconds", time.toMillis() / 1000.0));
+        var request = new AgentApi.DrainRequest(
+                Optional.of(markGone),
+                deadline.map(text -> parsed("--deadline", text)),
+                grace.map(text -> parsed("--grace", text)));
         var agents = new Agents(master());
         String id = agents.find(agent);
         var name = agents.names().apply(id);
         var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
-        agents.decide(id, "drain", Optional.of(body));
+        agents.decide(id, AgentApi.DRAIN_AGENT, request);
         warnOfVolumes(stranded, name);
         JsonNode after = detach ? agents.one(id) : drained(agents, id, name);
         answer(after);

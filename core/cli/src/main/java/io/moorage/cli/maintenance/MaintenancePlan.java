@@ -1,18 +1,24 @@
 package io.moorage.cli.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.api.MaintenanceApi;
+import io.moorage.protocol.api.MaintenanceApi.Machine;
+import io.moorage.protocol.api.MaintenanceApi.MachineList;
+import io.moorage.protocol.api.MaintenanceApi.MaintenanceSchedule;
+import io.moorage.protocol.api.MaintenanceApi.MaintenanceWindow;
+import io.moorage.protocol.json.RecordWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The maintenance of machines that is planned. A change reads the schedule and writes the whole of it, as the API has it. */
 public final class MaintenancePlan {
-    private static final String ROOT = "/moorage/v1/maintenance";
     private static final String REMEDY = "Check the schedule with 'moor maintenance status'.";
     private static final String ADDRESS = "\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*";
 
@@ -22,91 +28,74 @@ public final class MaintenancePlan {
         this.master = master;
     }
 
-    public JsonNode status() {
-        return get("/status");
+    Answer get(Operation<Empty, ?> operation) {
+        return master.send(ApiRequest.of(operation))
+                .orFail("Cannot read the maintenance schedule.", "Run 'moor doctor' to diagnose the problem.");
     }
 
-    public JsonNode schedule() {
-        return get("/schedule");
+    private List<MaintenanceWindow> windows() {
+        var operation = MaintenanceApi.GET_MAINTENANCE_SCHEDULE;
+        return ApiRequest.of(operation).read(get(operation)).windows();
     }
 
-    private JsonNode get(String path) {
-        return master.get(ROOT + path)
-                .orFail("Cannot read the maintenance schedule.", "Run 'moor doctor' to diagnose the problem.")
-                .json();
+    /** Replaces the schedule. The master validates the JSON, which may come from a user's file. */
+    Answer set(JsonNode schedule) {
+        return master.put(MaintenanceApi.SET_MAINTENANCE_SCHEDULE.url(), schedule)
+                .orFail("Cannot update the maintenance schedule.", REMEDY);
     }
 
-    public Answer set(JsonNode schedule) {
-        return master.put(ROOT + "/schedule", schedule).orFail("Cannot update the maintenance schedule.", REMEDY);
-    }
-
-    /** One more window. */
-    public Answer add(ObjectNode window) {
-        var schedule = Json.object();
-        var windows = schedule.putArray("windows");
-        Json.elements(schedule().path("windows")).forEach(windows::add);
+    Answer add(MaintenanceWindow window) {
+        var windows = new ArrayList<>(windows());
         windows.add(window);
-        return set(schedule);
+        return set(RecordWriter.write(new MaintenanceSchedule(windows)));
     }
 
-    /** All but these machines. */
-    public Answer remove(List<String> machines) {
-        var before = Json.elements(schedule().path("windows"));
-        var leaving = machines.stream().map(machine -> find(before, machine)).toList();
-        var schedule = Json.object();
-        var windows = schedule.putArray("windows");
-        for (JsonNode window : before) {
-            var left = machinesOf(window)
-                    .filter(machine -> !leaving.contains(machine))
-                    .toList();
+    Answer remove(List<String> names) {
+        var before = windows();
+        var leaving = find(before, names);
+        var windows = new ArrayList<MaintenanceWindow>();
+        for (var window : before) {
+            var left = new ArrayList<>(window.machines());
+            left.removeAll(leaving);
             if (!left.isEmpty()) {
-                var changed = ((ObjectNode) window).deepCopy();
-                var named = changed.putArray("machines");
-                left.forEach(named::add);
-                windows.add(changed);
+                windows.add(new MaintenanceWindow(window.time(), left));
             }
         }
-        return set(schedule);
+        return set(RecordWriter.write(new MaintenanceSchedule(windows)));
     }
 
     /** Takes machines of the schedule down, or brings them up. */
-    public Answer order(String verb, List<String> machines) {
-        var windows = Json.elements(schedule().path("windows"));
-        var body = Json.object();
-        var named = body.putArray("machines");
-        machines.forEach(machine -> named.add(find(windows, machine)));
-        return master.post(ROOT + "/" + verb, Optional.of(body))
-                .orFail(
-                        "Cannot %s %s."
-                                .formatted(verb.equals("up") ? "bring up" : "take down", String.join(", ", machines)),
-                        REMEDY);
+    Answer order(Operation<MachineList, Empty> operation, String action, List<String> names) {
+        return master.send(ApiRequest.of(operation).with(new MachineList(find(windows(), names))))
+                .orFail("Cannot %s %s.".formatted(action, String.join(", ", names)), REMEDY);
     }
 
-    private static Stream<JsonNode> machinesOf(JsonNode window) {
-        return Json.elements(window.path("machines")).stream();
+    private static List<Machine> find(List<MaintenanceWindow> windows, List<String> names) {
+        return names.stream().map(name -> find(windows, name)).toList();
     }
 
-    /** The machine of the schedule that a person means. */
-    private static JsonNode find(List<JsonNode> windows, String said) {
+    private static Machine find(List<MaintenanceWindow> windows, String name) {
         return windows.stream()
-                .flatMap(MaintenancePlan::machinesOf)
-                .filter(machine -> machine.path("hostname").asText().equalsIgnoreCase(said)
-                        || machine.path("ip").asText().equalsIgnoreCase(said))
+                .flatMap(window -> window.machines().stream())
+                .filter(machine -> name.equalsIgnoreCase(machine.hostname().orElse(""))
+                        || name.equalsIgnoreCase(machine.ip().orElse("")))
                 .findFirst()
                 .orElseThrow(() -> FailedException.refused(
-                        "No maintenance is scheduled for machine '%s'.".formatted(said),
+                        "No maintenance is scheduled for machine '%s'.".formatted(name),
                         "The schedule has no machine with that hostname or address.",
                         REMEDY));
     }
 
-    /** What a person calls a machine. */
-    public static ObjectNode machine(String said) {
-        return Json.object().put(said.matches(ADDRESS) ? "ip" : "hostname", said);
+    /** Parses a hostname or an IP address. */
+    static Machine machine(String name) {
+        return name.matches(ADDRESS)
+                ? new Machine(Optional.empty(), Optional.of(name))
+                : new Machine(Optional.of(name), Optional.empty());
     }
 
-    public static String name(JsonNode machine) {
-        var host = machine.path("hostname").asText();
-        var address = machine.path("ip").asText();
+    static String name(Machine machine) {
+        var host = machine.hostname().orElse("");
+        var address = machine.ip().orElse("");
         return host.isEmpty() ? address : address.isEmpty() ? host : "%s (%s)".formatted(host, address);
     }
 }

@@ -1,7 +1,7 @@
 package io.moorage.cli.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
@@ -10,6 +10,11 @@ import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.protocol.api.MaintenanceApi;
+import io.moorage.protocol.api.MaintenanceApi.MachineAgent;
+import io.moorage.protocol.api.MaintenanceApi.MachineStatus;
+import io.moorage.protocol.api.MaintenanceApi.MaintenanceWindow;
+import io.moorage.protocol.api.MaintenanceApi.Unavailability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,35 +80,34 @@ public final class MaintenanceVerb extends AskingVerb {
     protected ExitCode run() {
         var plan = new MaintenancePlan(master());
         return switch (action) {
-            case status -> status(plan.status());
-            case show -> show(plan.schedule());
+            case status -> status();
+            case show -> show(plan.get(MaintenanceApi.GET_MAINTENANCE_SCHEDULE).json());
             case schedule -> schedule(plan);
             case cancel -> cancel(plan);
-            case down ->
-                order(plan, "down", "Machine '%s' is down. When maintenance is complete: moor maintenance up %1$s");
-            case up -> order(plan, "up", "Machine '%s' is up and was removed from the schedule.");
+            case down -> order(plan, "Machine '%s' is down. When maintenance is complete: moor maintenance up %1$s");
+            case up -> order(plan, "Machine '%s' is up and was removed from the schedule.");
         };
     }
 
-    private ExitCode status(JsonNode status) {
-        answer(status);
-        var known = Json.elements(status.path("machines"));
+    private ExitCode status() {
+        var request = ApiRequest.of(MaintenanceApi.GET_MAINTENANCE_STATUS);
+        var known = call(request, "Cannot read the maintenance schedule.", "Run 'moor doctor' to diagnose the problem.")
+                .machines();
         if (known.isEmpty()) {
             say("No maintenance is scheduled. Add a window with 'moor maintenance schedule MACHINE --start "
                     + "+2h --duration 1h'.");
             return ExitCode.OK;
         }
         var table = new Table("MACHINE", "MODE", "START", "DURATION", "AGENTS", "TASKS");
-        for (JsonNode machine : known) {
-            var agents = Json.elements(machine.path("agents"));
+        for (var machine : known) {
             table.row(
-                    MaintenancePlan.name(machine),
-                    machine.path("mode").asText().toLowerCase(Locale.ROOT),
-                    ago(machine.path("start")),
-                    length(machine),
-                    String.valueOf(agents.size()),
-                    String.valueOf(agents.stream()
-                            .mapToInt(agent -> agent.path("tasks").asInt())
+                    MaintenancePlan.name(machine.machine()),
+                    machine.mode().toLowerCase(Locale.ROOT),
+                    Words.relative(machine.time().start(), now()),
+                    machine.time().durationSeconds().map(Words::duration).orElse("open"),
+                    String.valueOf(machine.agents().size()),
+                    String.valueOf(machine.agents().stream()
+                            .mapToInt(MachineAgent::tasks)
                             .sum()));
         }
         say((Object) table);
@@ -112,17 +116,17 @@ public final class MaintenanceVerb extends AskingVerb {
     }
 
     /** What frameworks said when they were asked to leave. */
-    private void sayWhoLeaves(List<JsonNode> machines) {
+    private void sayWhoLeaves(List<MachineStatus> machines) {
         var table = new Table("AGENT", "FRAMEWORK", "RESPONSE", "SINCE", "TASKS");
-        for (JsonNode machine : machines) {
-            for (JsonNode agent : Json.elements(machine.path("agents"))) {
-                for (JsonNode asked : Json.elements(agent.path("inverseOffers"))) {
+        for (var machine : machines) {
+            for (var agent : machine.agents()) {
+                for (var offer : agent.inverseOffers()) {
                     table.row(
-                            agent.path("id").asText(),
-                            asked.path("framework").asText(),
-                            word(asked.path("status").asText()),
-                            ago(asked.path("at")),
-                            asked.path("tasks").asText());
+                            agent.id(),
+                            offer.framework().orElse(""),
+                            word(offer.status()),
+                            Words.relative(offer.at(), now()),
+                            String.valueOf(offer.tasks()));
                 }
             }
         }
@@ -138,11 +142,6 @@ public final class MaintenanceVerb extends AskingVerb {
             case "DECLINE" -> "declined";
             default -> "none yet";
         };
-    }
-
-    private static String length(JsonNode machine) {
-        var seconds = machine.path("durationSeconds");
-        return seconds.isNumber() ? Words.duration(Duration.ofMillis(Math.round(seconds.asDouble() * 1000))) : "open";
     }
 
     private ExitCode show(JsonNode schedule) {
@@ -168,13 +167,10 @@ public final class MaintenanceVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private ObjectNode window() {
-        var window = Json.object().put("start", begin(start.orElseThrow()).toString());
-        duration.ifPresent(
-                text -> window.put("durationSeconds", time("--duration", text).toMillis() / 1000.0));
-        var named = window.putArray("machines");
-        machines.forEach(machine -> named.add(MaintenancePlan.machine(machine)));
-        return window;
+    private MaintenanceWindow window() {
+        return new MaintenanceWindow(
+                new Unavailability(begin(start.orElseThrow()), duration.map(text -> time("--duration", text))),
+                machines.stream().map(MaintenancePlan::machine).toList());
     }
 
     private Instant begin(String text) {
@@ -202,9 +198,12 @@ public final class MaintenanceVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private ExitCode order(MaintenancePlan plan, String verb, String done) {
+    private ExitCode order(MaintenancePlan plan, String done) {
         requireMachines();
-        answer(plan.order(verb, machines).json());
+        var answer = action == Action.up
+                ? plan.order(MaintenanceApi.FINISH_MAINTENANCE, "bring up", machines)
+                : plan.order(MaintenanceApi.START_MAINTENANCE, "take down", machines);
+        answer(answer.json());
         machines.forEach(machine -> say(done.formatted(machine)));
         return ExitCode.OK;
     }

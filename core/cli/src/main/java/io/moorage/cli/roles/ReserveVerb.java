@@ -11,6 +11,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.codec.ResourceText;
+import io.moorage.protocol.api.VolumeApi;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -50,7 +51,8 @@ public abstract class ReserveVerb extends AskingVerb {
         String id = agents.find(agent);
         var has = new AgentResources(agents, id);
         var chosen = chosen(has, ofRole, amounts);
-        answer(has.convert(order(), "resources", chosen).json());
+        answer(has.convert(this instanceof Reserve ? VolumeApi.RESERVE : VolumeApi.UNRESERVE, chosen)
+                .json());
         say(done(chosen, id));
         warn(ofRole);
         return ExitCode.OK;

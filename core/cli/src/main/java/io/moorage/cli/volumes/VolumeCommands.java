@@ -1,13 +1,16 @@
 package io.moorage.cli.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
+import io.moorage.protocol.api.VolumeApi;
+import io.moorage.protocol.api.VolumeApi.VolumeDestroyRequest;
+import io.moorage.protocol.api.VolumeApi.VolumeRestoreRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +20,7 @@ import java.util.Set;
 
 /** The commands that list volumes, and restore or destroy those that have no workload. */
 public record VolumeCommands(Verb verb, MasterClient master) {
-    private static final String LIST = "/moorage/v1/lists/volumes?limit=500";
+    private static final String LIST = VolumeApi.PAGE_VOLUMES.url() + "?limit=500";
     private static final String SEE_LIST = "Run 'moor volume list' to see the volumes.";
 
     void list() {
@@ -73,9 +76,7 @@ public record VolumeCommands(Verb verb, MasterClient master) {
             throw FailedException.usage(
                     failure, "Its last workload is unknown.", "moor volume restore %s APP".formatted(source));
         }
-        var body = body(volumes).put("workload", workload);
-        master.post("/moorage/v1/volumes/restore", Optional.of(body)).orFail(failure, SEE_LIST);
-        verb.answer(body);
+        send(ApiRequest.of(VolumeApi.RESTORE_VOLUMES).with(new VolumeRestoreRequest(ids(volumes), workload)), failure);
         var count = Words.count(volumes.size(), "volume");
         boolean waits = all().stream()
                 .anyMatch(volume -> volume.get("id").equals(volumes.getFirst().get("id"))
@@ -93,11 +94,15 @@ public record VolumeCommands(Verb verb, MasterClient master) {
 
     public void destroy(String source) {
         var failure = "Cannot destroy '%s'.".formatted(source);
-        var volumes = select(source, failure);
-        var body = body(volumes);
-        master.post("/moorage/v1/volumes/destroy", Optional.of(body)).orFail(failure, SEE_LIST);
-        verb.answer(body);
-        volumes.forEach(volume -> verb.say("Destroyed volume '%s'.".formatted(text(volume, "id"))));
+        var ids = ids(select(source, failure));
+        send(ApiRequest.of(VolumeApi.DESTROY_KEPT_VOLUMES).with(new VolumeDestroyRequest(ids)), failure);
+        ids.forEach(id -> verb.say("Destroyed volume '%s'.".formatted(id)));
+    }
+
+    /** Sends a change. Its body, which names the selected volumes, is the command's JSON output. */
+    private void send(ApiRequest<?, ?> request, String failure) {
+        master.send(request).orFail(failure, SEE_LIST);
+        request.body().ifPresent(verb::answer);
     }
 
     /** An older master would delete the volumes together with the app. */
@@ -194,10 +199,8 @@ public record VolumeCommands(Verb verb, MasterClient master) {
         return volumes;
     }
 
-    private static ObjectNode body(List<JsonNode> volumes) {
-        var body = Json.object();
-        volumes.stream().map(volume -> text(volume, "id")).forEach(body.putArray("volumes")::add);
-        return body;
+    private static List<String> ids(List<JsonNode> volumes) {
+        return volumes.stream().map(volume -> text(volume, "id")).toList();
     }
 
     private static String text(JsonNode volume, String field) {

@@ -100,8 +100,7 @@ public final class VolumeVerb extends AskingVerb {
             say("Destroyed volume '%s'.".formatted(volume));
         } else {
             boolean grows = action == Action.grow;
-            answer(has.resize(role, volume, action.name(), grows ? "addition" : "subtraction", by())
-                    .json());
+            answer(has.resize(role, volume, grows, by()).json());
             say("%s volume '%s' by %s MiB.".formatted(grows ? "Grew" : "Shrank", volume, Words.number(by())));
         }
     }

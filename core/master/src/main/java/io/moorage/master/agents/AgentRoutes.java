@@ -6,111 +6,75 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.codec.ResourceJsonWriter;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
 import io.moorage.engine.state.SightApplier;
-import io.moorage.master.identity.Visible;
 import io.moorage.master.lists.AgentRow;
 import io.moorage.master.lists.Viewer;
 import io.moorage.master.maintenance.MaintenanceRoutes;
 import io.moorage.master.server.Answers;
+import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.JsonBody;
-import io.moorage.master.server.PendingTickets;
+import io.moorage.master.server.HttpException;
 import io.moorage.master.server.Routes;
 import io.moorage.master.state.AgentPluginsJson;
 import io.moorage.master.state.StateJson;
 import io.moorage.protocol.api.AgentApi;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
 
 /** The agents, and what operators decide of them. */
 final class AgentRoutes implements Feature {
     private static final Duration DRAIN_DEADLINE = Duration.ofMinutes(5);
 
-    private final Vertx vertx;
-    private final Visible visible;
-    private final PendingTickets tickets;
-
-    AgentRoutes(Vertx vertx, Visible visible, PendingTickets tickets) {
-        this.vertx = vertx;
-        this.visible = visible;
-        this.tickets = tickets;
-    }
-
     @Override
     public void mount(Routes routes) {
-        routes.add(AgentApi.LIST_AGENTS, this::list);
-        routes.add(AgentApi.GET_AGENT, this::one);
-        routes.add(AgentApi.DRAIN_AGENT, this::drain);
-        routes.command(
-                AgentApi.DEACTIVATE_AGENT, (call, ticket) -> new Command.DeactivateAgent(ticket, id(call.context())));
-        routes.command(
-                AgentApi.REACTIVATE_AGENT, (call, ticket) -> new Command.ReactivateAgent(ticket, id(call.context())));
-        routes.command(
-                AgentApi.MARK_AGENT_GONE, (call, ticket) -> new Command.MarkAgentGone(ticket, id(call.context())));
+        routes.handle(AgentApi.LIST_AGENTS, AgentRoutes::list);
+        routes.handle(AgentApi.GET_AGENT, AgentRoutes::one);
+        routes.command(AgentApi.DRAIN_AGENT, AgentRoutes::drain);
+        routes.command(AgentApi.DEACTIVATE_AGENT, (call, ticket) -> new Command.DeactivateAgent(ticket, id(call)));
+        routes.command(AgentApi.REACTIVATE_AGENT, (call, ticket) -> new Command.ReactivateAgent(ticket, id(call)));
+        routes.command(AgentApi.MARK_AGENT_GONE, (call, ticket) -> new Command.MarkAgentGone(ticket, id(call)));
     }
 
-    private void drain(RoutingContext context) {
-        JsonBody.read(
-                vertx, context, Set.of(DrainJson.MAX_GRACE_PERIOD, DrainJson.MARK_GONE, DrainJson.DEADLINE), body -> {
-                    if (!(body.getValue(DrainJson.MARK_GONE, false) instanceof Boolean markGone)) {
-                        throw new IllegalArgumentException(
-                                "'%s' must be true or false.".formatted(DrainJson.MARK_GONE));
-                    }
-                    var config = new DrainConfig(seconds(body, DrainJson.MAX_GRACE_PERIOD), markGone);
-                    var deadline = seconds(body, DrainJson.DEADLINE).orElse(DRAIN_DEADLINE);
-                    if (deadline.isNegative()) {
-                        throw new IllegalArgumentException("'%s' must not be negative.".formatted(DrainJson.DEADLINE));
-                    }
-                    tickets.submit(context, ticket -> new Command.DrainAgent(ticket, id(context), config, deadline));
-                });
-    }
-
-    private static Optional<Duration> seconds(JsonObject body, String field) {
-        var given = body.getValue(field);
-        if (given == null) {
-            return Optional.empty();
+    private static Command drain(Call<AgentApi.DrainRequest, ?> call, Ticket ticket) {
+        var request = call.body();
+        var config = new DrainConfig(
+                request.maxGracePeriodSeconds(), request.markGone().orElse(false));
+        var deadline = request.deadlineSeconds().orElse(DRAIN_DEADLINE);
+        if (deadline.isNegative()) {
+            throw new IllegalArgumentException("'deadlineSeconds' must not be negative.");
         }
-        if (given instanceof Number seconds && Math.abs(seconds.doubleValue()) <= Integer.MAX_VALUE) {
-            return Optional.of(Duration.ofMillis(Math.round(seconds.doubleValue() * 1000)));
-        }
-        throw new IllegalArgumentException("'%s' must be a number of seconds.".formatted(field));
+        return new Command.DrainAgent(ticket, id(call), config, deadline);
     }
 
-    private static AgentId id(RoutingContext context) {
-        return new AgentId(context.pathParam("agentId"));
+    private static AgentId id(Call<?, ?> call) {
+        return new AgentId(call.parameter("agentId"));
     }
 
-    private void list(RoutingContext context) {
-        var state = visible.to(context).state();
+    private static void list(Call<?, ?> call) {
+        var state = call.state();
         var agents = new JsonArray();
         state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
                 .forEach(agent -> agents.add(json(state, agent, state.live().agent(agent), true)));
-        Answers.json(context, 200, new JsonObject().put("agents", agents));
+        Answers.json(call.context(), 200, new JsonObject().put("agents", agents));
     }
 
-    private void one(RoutingContext context) {
-        var published = visible.unfiltered(context);
-        var state = published.state();
-        state.decided()
-                .agent(id(context))
-                .ifPresentOrElse(
-                        agent -> Answers.json(context, 200, details(state, agent, visible.sight(context))),
-                        () -> Answers.refuse(
-                                context,
-                                404,
-                                "Agent '%s' not found. Run 'moor agents' to list agents."
-                                        .formatted(id(context).value())));
+    private static void one(Call<?, ?> call) {
+        var state = call.published().state();
+        var id = id(call);
+        var agent = state.decided()
+                .agent(id)
+                .orElseThrow(() -> new HttpException(
+                        404, "Agent '%s' not found. Run 'moor agents' to list agents.".formatted(id.value())));
+        Answers.json(call.context(), 200, details(state, agent, call.sight()));
     }
 
     /** Filters only this agent, because filtering the whole state for a tenant visits every task. */

@@ -10,18 +10,16 @@ import java.util.Optional;
 
 /** How far the draining of an agent is, and whom it waits for. */
 final class DrainJson {
-    static final String MARK_GONE = "markGone";
-    static final String MAX_GRACE_PERIOD = "maxGracePeriodSeconds";
-    static final String DEADLINE = "deadlineSeconds";
-
     private DrainJson() {}
 
     static JsonObject of(DrainInfo drain, Optional<LiveAgent> agent) {
         var json = new JsonObject()
                 .put("state", drain.state().name())
                 .put("since", drain.since().toString())
-                .put(MARK_GONE, drain.config().markGone());
-        drain.config().maxGracePeriod().ifPresent(grace -> json.put(MAX_GRACE_PERIOD, grace.toMillis() / 1000.0));
+                .put("markGone", drain.config().markGone());
+        drain.config()
+                .maxGracePeriod()
+                .ifPresent(grace -> json.put("maxGracePeriodSeconds", grace.toMillis() / 1000.0));
         drain.moveUntil().ifPresent(at -> json.put("movingUntil", at.toString()));
         agent.filter(known -> drain.state() == DrainInfo.State.DRAINING)
                 .flatMap(DrainJson::waitsFor)

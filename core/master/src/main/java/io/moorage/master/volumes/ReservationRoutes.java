@@ -1,5 +1,7 @@
 package io.moorage.master.volumes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resource;
 import io.moorage.api.ResourceOperation;
@@ -13,86 +15,71 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.codec.ResourceJsonReader;
 import io.moorage.engine.command.Command;
-import io.moorage.master.identity.Caller;
-import io.moorage.master.identity.Visible;
+import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.JsonBody;
-import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.Routes;
-import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.VolumeApi;
 import io.moorage.wire.scheduler.OperationAccess;
-import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
-import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.List;
 
 /** Reserves resources on an agent, and creates, resizes and destroys volumes in them. */
-public record ReservationRoutes(Vertx vertx, Visible visible, PendingTickets tickets) implements Feature {
-    private static final String RESOURCES = "resources";
-    private static final String VOLUMES = "volumes";
-    private static final String VOLUME = "volume";
-
+public final class ReservationRoutes implements Feature {
     @Override
     public void mount(Routes routes) {
-        convert(routes, VolumeApi.RESERVE, RESOURCES, Reserve::new);
-        convert(routes, VolumeApi.UNRESERVE, RESOURCES, Unreserve::new);
-        convert(routes, VolumeApi.CREATE_VOLUMES, VOLUMES, Create::new);
-        convert(routes, VolumeApi.DESTROY_VOLUMES, VOLUMES, Destroy::new);
-        resize(routes, VolumeApi.GROW_VOLUME, "addition", Grow::new);
-        resize(routes, VolumeApi.SHRINK_VOLUME, "subtraction", Shrink::new);
+        routes.handle(
+                VolumeApi.RESERVE,
+                call -> convert(call, new Reserve(read(call.body().resources()))));
+        routes.handle(
+                VolumeApi.UNRESERVE,
+                call -> convert(call, new Unreserve(read(call.body().resources()))));
+        routes.handle(
+                VolumeApi.CREATE_VOLUMES,
+                call -> convert(call, new Create(read(call.body().volumes()))));
+        routes.handle(
+                VolumeApi.DESTROY_VOLUMES,
+                call -> convert(call, new Destroy(read(call.body().volumes()))));
+        routes.handle(VolumeApi.GROW_VOLUME, call -> {
+            var request = call.body();
+            submit(call, new Grow(volume(request.volume()), mib("addition", request.addition())));
+        });
+        routes.handle(VolumeApi.SHRINK_VOLUME, call -> {
+            var request = call.body();
+            submit(call, new Shrink(volume(request.volume()), mib("subtraction", request.subtraction())));
+        });
     }
 
-    private void convert(
-            Routes routes, Operation<?, ?> operation, String field, Function<Resources, ResourceOperation> change) {
-        routes.add(
-                operation,
-                context -> JsonBody.read(vertx, context, Set.of(field), body -> {
-                    if (!(body.getValue(field) instanceof JsonArray array)) {
-                        throw new IllegalArgumentException(
-                                "'%s' must be a list of resources in Mesos JSON format.".formatted(field));
-                    }
-                    var permissions = visible.authority().permissions(Caller.of(context));
-                    var named = OperationAccess.by(
-                            permissions.principal(), change.apply(ResourceJsonReader.read(array.encode())));
-                    OperationAccess.wrongPrincipal(named, permissions).ifPresent(wrong -> {
-                        throw new IllegalArgumentException(wrong + ".");
-                    });
-                    tickets.submit(context, ticket -> new Command.ConvertResources(ticket, id(context), named));
-                }));
+    /** Submits the operation in the name of the caller's principal. */
+    private static void convert(Call<?, ?> call, ResourceOperation operation) {
+        var permissions = call.master().authority().permissions(call.caller());
+        var named = OperationAccess.by(permissions.principal(), operation);
+        OperationAccess.wrongPrincipal(named, permissions).ifPresent(wrong -> {
+            throw new IllegalArgumentException(wrong + ".");
+        });
+        submit(call, named);
     }
 
-    /** @param amount the field that says by how many MiB */
-    private void resize(
-            Routes routes,
-            Operation<?, ?> operation,
-            String amount,
-            BiFunction<Resource, Scalar, ResourceOperation> change) {
-        routes.add(
-                operation,
-                context -> JsonBody.read(vertx, context, Set.of(VOLUME, amount), body -> {
-                    if (!(body.getValue(VOLUME) instanceof JsonObject volume)) {
-                        throw new IllegalArgumentException(
-                                "'%s' must be a disk resource with a volume, in Mesos JSON format.".formatted(VOLUME));
-                    }
-                    if (!(body.getValue(amount) instanceof Number mib) || !(mib.doubleValue() > 0)) {
-                        throw new IllegalArgumentException("'%s' must be a positive number of MiB.".formatted(amount));
-                    }
-                    var named = change.apply(only(volume), Scalar.of(mib.doubleValue()));
-                    tickets.submit(context, ticket -> new Command.ConvertResources(ticket, id(context), named));
-                }));
+    private static void submit(Call<?, ?> call, ResourceOperation operation) {
+        call.submit(ticket -> new Command.ConvertResources(ticket, new AgentId(call.parameter("agentId")), operation));
     }
 
-    private static Resource only(JsonObject volume) {
-        return ResourceJsonReader.read(new JsonArray().add(volume).encode()).special().stream()
+    private static Resources read(List<JsonNode> resources) {
+        return ResourceJsonReader.read(
+                JsonNodeFactory.instance.arrayNode().addAll(resources).toString());
+    }
+
+    private static Resource volume(JsonNode volume) {
+        if (!volume.isObject()) {
+            throw new IllegalArgumentException("'volume' must be %s.".formatted(VolumeApi.VOLUME));
+        }
+        return read(List.of(volume)).special().stream()
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'%s' has no volume.".formatted(VOLUME)));
+                .orElseThrow(() -> new IllegalArgumentException("'volume' has no volume."));
     }
 
-    private static AgentId id(RoutingContext context) {
-        return new AgentId(context.pathParam("agentId"));
+    private static Scalar mib(String field, double amount) {
+        if (amount <= 0) {
+            throw new IllegalArgumentException("'%s' must be %s.".formatted(field, VolumeApi.MIB));
+        }
+        return Scalar.of(amount);
     }
 }

@@ -6,16 +6,15 @@ import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HoldGuard;
-import io.moorage.master.server.JsonBody;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.VolumeApi;
 import io.moorage.workload.json.JsonText;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,11 +22,6 @@ import java.util.stream.Stream;
 
 /** The routes that list all persistent volumes, and restore or destroy those that have no workload. */
 public final class VolumeRoutes implements Feature {
-    private static final String VOLUMES = "volumes";
-    private static final String WORKLOAD = "workload";
-    private static final int VOLUMES_MAX = 2_000;
-    private static final int BODY_BYTES_MAX = 256 * 1024;
-
     private final MasterContext master;
     private final Authority authority;
     private final VolumeIndex index;
@@ -41,8 +35,16 @@ public final class VolumeRoutes implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.add(VolumeApi.PAGE_VOLUMES, this::list);
-        routes.add(VolumeApi.RESTORE_VOLUMES, context -> read(context, "restore", Set.of(VOLUMES, WORKLOAD)));
-        routes.add(VolumeApi.DESTROY_KEPT_VOLUMES, context -> read(context, "destroy", Set.of(VOLUMES)));
+        routes.handle(
+                VolumeApi.RESTORE_VOLUMES,
+                call -> change(
+                        call.context(),
+                        "restore",
+                        call.body().volumes(),
+                        call.body().workload()));
+        routes.handle(
+                VolumeApi.DESTROY_KEPT_VOLUMES,
+                call -> change(call.context(), "destroy", call.body().volumes(), ""));
     }
 
     private void list(RoutingContext context) {
@@ -75,25 +77,15 @@ public final class VolumeRoutes implements Feature {
         return survey.rows().stream().filter(row -> sight.role(row.role()) && sight.owns(row.role()));
     }
 
-    private void read(RoutingContext context, String action, Set<String> fields) {
-        JsonBody.read(context.vertx(), context, BODY_BYTES_MAX, fields, body -> {
-            if (!(body.getValue(VOLUMES) instanceof JsonArray array)
-                    || array.isEmpty()
-                    || array.size() > VOLUMES_MAX
-                    || !array.stream().allMatch(String.class::isInstance)) {
-                throw new IllegalArgumentException(
-                        "'%s' must be a list of 1 to %d volume IDs.".formatted(VOLUMES, VOLUMES_MAX));
-            }
-            if (fields.contains(WORKLOAD) && !(body.getValue(WORKLOAD) instanceof String)) {
-                throw new IllegalArgumentException("'%s' must be the ID of an app or pod.".formatted(WORKLOAD));
-            }
-            var ids = array.stream().map(String.class::cast).collect(Collectors.toSet());
-            if (!HoldGuard.rejects(context, master.loop())) {
-                index.updatedSurvey()
-                        .onSuccess(survey -> change(context, action, survey, ids, body.getString(WORKLOAD, "")))
-                        .onFailure(error -> Answers.later(context, "Cannot read the volumes: " + error.getMessage()));
-            }
-        });
+    private void change(RoutingContext context, String action, List<String> ids, String workload) {
+        if (ids.isEmpty() || ids.size() > VolumeApi.IDS_MAX) {
+            throw new IllegalArgumentException("'volumes' must be %s.".formatted(VolumeApi.IDS));
+        }
+        if (!HoldGuard.rejects(context, master.loop())) {
+            index.updatedSurvey()
+                    .onSuccess(survey -> change(context, action, survey, new HashSet<>(ids), workload))
+                    .onFailure(error -> Answers.later(context, "Cannot read the volumes: " + error.getMessage()));
+        }
     }
 
     private void change(RoutingContext context, String action, VolumeSurvey survey, Set<String> ids, String workload) {
@@ -111,7 +103,7 @@ public final class VolumeRoutes implements Feature {
                             .formatted(caller.principal().orElse("anonymous")));
             return;
         }
-        var body = JsonText.object().put(WORKLOAD, workload);
+        var body = JsonText.object().put("workload", workload);
         var bindings = body.putArray("ids");
         rows.forEach(row -> bindings.add(row.bindingId().orElseThrow()));
         index.change(plugin, action, body, authority.requester(caller))

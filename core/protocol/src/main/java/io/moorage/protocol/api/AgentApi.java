@@ -8,6 +8,9 @@ import static io.moorage.protocol.StandbyMode.COPY;
 
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
+import io.moorage.protocol.json.Field;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Agents and draining. */
 public final class AgentApi {
@@ -21,9 +24,9 @@ public final class AgentApi {
             .onStandby(COPY)
             .returns(schema("AgentDetail"));
 
-    public static final Operation<Void, Empty> DRAIN_AGENT = Operation.post(
+    public static final Operation<DrainRequest, Empty> DRAIN_AGENT = Operation.post(
                     "/agents/{agentId}/drain", WRITE, "Move all tasks off an agent")
-            .accepts(schema("DrainRequest"))
+            .accepts(DrainRequest.class)
             .commits();
 
     public static final Operation<Empty, Empty> DEACTIVATE_AGENT = Operation.post(
@@ -40,6 +43,14 @@ public final class AgentApi {
                     "/agents/{agentId}/gone", WRITE, "Declare that an agent will never return")
             .accepts(Empty.class)
             .commits();
+
+    public record DrainRequest(
+            Optional<Boolean> markGone,
+
+            @Field("How long services may take to move. The default is 300.")
+            Optional<Duration> deadlineSeconds,
+
+            Optional<Duration> maxGracePeriodSeconds) {}
 
     private AgentApi() {}
 }

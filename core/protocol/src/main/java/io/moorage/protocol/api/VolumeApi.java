@@ -5,40 +5,51 @@ import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.util.List;
 
 /** Reservations and persistent volumes. */
 public final class VolumeApi {
-    public static final Operation<Void, Empty> RESERVE = Operation.post(
+    public static final int IDS_MAX = 2_000;
+    public static final String IDS = "a list of 1 to " + IDS_MAX + " volume IDs";
+    public static final String VOLUME = "a disk resource with a volume, in Mesos JSON format";
+    public static final String MIB = "a positive number of MiB";
+
+    static final String RESOURCES = "a list of resources in Mesos JSON format";
+    private static final int IDS_BYTES_MAX = 256 * 1024;
+
+    public static final Operation<ResourcesRequest, Empty> RESERVE = Operation.post(
                     "/agents/{agentId}/reserve", WRITE, "Reserve resources for a role")
-            .accepts(schema("ResourcesRequest"))
+            .accepts(ResourcesRequest.class)
             .commits();
 
-    public static final Operation<Void, Empty> UNRESERVE = Operation.post(
+    public static final Operation<ResourcesRequest, Empty> UNRESERVE = Operation.post(
                     "/agents/{agentId}/unreserve", WRITE, "Release a reservation")
-            .accepts(schema("ResourcesRequest"))
+            .accepts(ResourcesRequest.class)
             .commits();
 
-    public static final Operation<Void, Empty> CREATE_VOLUMES = Operation.post(
+    public static final Operation<VolumesRequest, Empty> CREATE_VOLUMES = Operation.post(
                     "/agents/{agentId}/volumes/create", WRITE, "Create persistent volumes")
-            .accepts(schema("VolumesRequest"))
+            .accepts(VolumesRequest.class)
             .commits();
 
-    public static final Operation<Void, Empty> DESTROY_VOLUMES = Operation.post(
+    public static final Operation<VolumesRequest, Empty> DESTROY_VOLUMES = Operation.post(
                     "/agents/{agentId}/volumes/destroy", WRITE, "Delete persistent volumes and their data")
-            .accepts(schema("VolumesRequest"))
+            .accepts(VolumesRequest.class)
             .commits();
 
-    public static final Operation<Void, Empty> GROW_VOLUME = Operation.post(
+    public static final Operation<GrowRequest, Empty> GROW_VOLUME = Operation.post(
                     "/agents/{agentId}/volumes/grow", WRITE, "Grow a persistent volume")
-            .accepts(schema("GrowRequest"))
+            .accepts(GrowRequest.class)
             .commits();
 
-    public static final Operation<Void, Empty> SHRINK_VOLUME = Operation.post(
+    public static final Operation<ShrinkRequest, Empty> SHRINK_VOLUME = Operation.post(
                     "/agents/{agentId}/volumes/shrink", WRITE, "Shrink a persistent volume")
-            .accepts(schema("ShrinkRequest"))
+            .accepts(ShrinkRequest.class)
             .commits();
 
     public static final Operation<Empty, Void> PAGE_VOLUMES = Operation.get(
@@ -51,15 +62,46 @@ public final class VolumeApi {
                     Parameter.text("agentId", "An agent ID."))
             .returns(schema("VolumePage"));
 
-    public static final Operation<Void, Empty> RESTORE_VOLUMES = Operation.post(
+    public static final Operation<VolumeRestoreRequest, Empty> RESTORE_VOLUMES = Operation.post(
                     "/volumes/restore", WRITE, "Give kept or unowned volumes to an app or pod of their role")
-            .accepts(schema("VolumeRestoreRequest"))
+            .accepts(VolumeRestoreRequest.class, IDS_BYTES_MAX)
             .commits();
 
-    public static final Operation<Void, Empty> DESTROY_KEPT_VOLUMES = Operation.post(
+    public static final Operation<VolumeDestroyRequest, Empty> DESTROY_KEPT_VOLUMES = Operation.post(
                     "/volumes/destroy", WRITE, "Delete kept or unowned volumes and their data")
-            .accepts(schema("VolumeDestroyRequest"))
+            .accepts(VolumeDestroyRequest.class, IDS_BYTES_MAX)
             .commits();
+
+    public record ResourcesRequest(
+            @Field(schema = "MesosResource", expected = RESOURCES)
+            List<JsonNode> resources) {}
+
+    public record VolumesRequest(
+            @Field(schema = "MesosResource", expected = RESOURCES)
+            List<JsonNode> volumes) {}
+
+    public record GrowRequest(
+            @Field(value = "In MiB.", expected = MIB) double addition,
+
+            @Field(schema = "MesosResource", expected = VOLUME)
+            JsonNode volume) {}
+
+    public record ShrinkRequest(
+            @Field(value = "In MiB.", expected = MIB) double subtraction,
+
+            @Field(schema = "MesosResource", expected = VOLUME)
+            JsonNode volume) {}
+
+    public record VolumeRestoreRequest(
+            @Field(expected = IDS) List<String> volumes,
+
+            @Field(
+                    value = "If it does not exist, it gets the volumes when it is created.",
+                    expected = "the ID of an app or pod")
+            String workload) {}
+
+    public record VolumeDestroyRequest(
+            @Field(expected = IDS) List<String> volumes) {}
 
     private VolumeApi() {}
 }

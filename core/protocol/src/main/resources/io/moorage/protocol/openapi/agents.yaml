@@ -56,9 +56,3 @@ components:
         maxGracePeriodSeconds: {type: number}
         movingUntil: {type: string, format: date-time}
         waitsFor: {type: string}
-    DrainRequest:
-      type: object
-      properties:
-        maxGracePeriodSeconds: {type: number}
-        markGone: {type: boolean}
-        deadlineSeconds: {type: number, description: How long services may take to move. The default is 300.}

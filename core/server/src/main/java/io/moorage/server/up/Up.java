@@ -21,6 +21,7 @@ import io.moorage.cli.workload.service.App;
 import io.moorage.cli.workload.service.Services;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.endpoints.ProcessLog;
+import io.moorage.protocol.api.AgentApi;
 import io.moorage.server.agent.AgentPart;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.server.process.HostLog;
@@ -264,7 +265,7 @@ public final class Up implements AutoCloseable {
     private boolean isDown(Agent agent) {
         return agent.image()
                 .agentId()
-                .map(id -> client().get("/moorage/v1/agents" + MasterClient.path(id.value()) + "?partial=true"))
+                .map(id -> client().get(AgentApi.GET_AGENT.url(id.value()) + "?partial=true"))
                 .filter(answer -> answer.json().path("standing").asText().equals("DOWN"))
                 .isPresent();
     }
