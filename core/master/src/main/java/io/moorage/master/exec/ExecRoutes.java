@@ -1,5 +1,6 @@
 package io.moorage.master.exec;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -75,8 +76,12 @@ public final class ExecRoutes implements Feature {
             audited.put("env", List.copyOf(variables.fieldNames())); // The values may be secrets.
         }
         AuditLog.asked(context, audited);
+        var json = JsonBody.tree(body);
+        if (json.get("tty") instanceof ObjectNode tty) {
+            tty.retain("rows", "columns"); // Clients may send more, such as a size in pixels.
+        }
         // Read here and not by Routes, so that the audit log also has the command of an invalid request.
-        var given = RecordReader.REQUEST.read(JsonBody.tree(body), TaskApi.ExecRequest.class);
+        var given = RecordReader.REQUEST.read(json, TaskApi.ExecRequest.class);
         var request = new ExecRequest(
                 given.command(),
                 new TreeMap<>(given.env().orElse(Map.of())),
