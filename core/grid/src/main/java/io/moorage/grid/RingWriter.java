@@ -1,5 +1,6 @@
 package io.moorage.grid;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.GridPort.Appended;
 import io.moorage.grid.RingEntry.EncodedTurn;
@@ -17,8 +18,7 @@ final class RingWriter {
     /** What one append holds at most. */
     static final int APPEND_ENTRIES_MAX = 64;
 
-    private static final Duration RETRY_MIN = Duration.ofMillis(50);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(5);
+    private static final ExponentialBackoff RETRY = new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(5));
     private static final int TURN_BYTES = 12;
 
     private final GridPort port;
@@ -28,7 +28,7 @@ final class RingWriter {
     private final ArrayDeque<Gathered> gathered = new ArrayDeque<>();
     private final ArrayDeque<Written> written = new ArrayDeque<>();
     private List<Sent> inFlight = List.of();
-    private Duration retry = RETRY_MIN;
+    private Duration retry = RETRY.first();
     private long gatheredBytes;
     private long writtenBytes;
     private long packedThrough;
@@ -108,15 +108,14 @@ final class RingWriter {
     private void appended(Appended result) {
         switch (result) {
             case Appended.Done done -> {
-                retry = RETRY_MIN;
+                retry = RETRY.first();
                 written(done.newest());
                 inFlight = List.of();
                 appendNext();
             }
             case Appended.Unknown unknown -> {
                 port.after(retry, this::send);
-                var doubled = retry.multipliedBy(2);
-                retry = doubled.compareTo(RETRY_MAX) < 0 ? doubled : RETRY_MAX;
+                retry = RETRY.after(retry);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.agent.engine.AgentConfig;
 import io.moorage.agent.engine.AgentEngine;
 import io.moorage.agent.engine.AgentImage;
@@ -38,8 +39,6 @@ import java.util.stream.Stream;
 
 /** An agent process on its host: the production engine, with a simulated journal, link and containers. */
 public final class SimAgent implements SimLink.End {
-    private static final Duration PAUSE_MIN = Duration.ofMillis(100);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
     private final SimWorld world;
     private final SimNetwork network;
@@ -57,7 +56,7 @@ public final class SimAgent implements SimLink.End {
     private Optional<AgentEngine> engine = Optional.empty();
     private Optional<AgentId> agentId = Optional.empty();
     private Optional<Instant> wakeAt = Optional.empty();
-    private Duration pause = PAUSE_MIN;
+    private Duration pause = ExponentialBackoff.RECONNECT.first();
     private boolean syncing;
     private boolean hearsStaleEpoch;
     private boolean forgetsBeginnings;
@@ -155,7 +154,7 @@ public final class SimAgent implements SimLink.End {
             return;
         }
         life++;
-        pause = PAUSE_MIN;
+        pause = ExponentialBackoff.RECONNECT.first();
         var image = AgentImage.EMPTY;
         for (var record : journal.records()) {
             image = image.apply(record);
@@ -209,7 +208,7 @@ public final class SimAgent implements SimLink.End {
         files.disconnected();
         int mine = life;
         var wait = world.between(pause.dividedBy(2), pause);
-        pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
+        pause = ExponentialBackoff.RECONNECT.after(pause);
         world.after(wait, () -> {
             if (mine != life || !links.isEmpty()) {
                 return;
@@ -231,7 +230,7 @@ public final class SimAgent implements SimLink.End {
             LinkMessage message = frame.message();
             if (message instanceof ToAgent toAgent) {
                 Epoch epoch = frame.epoch().orElseThrow(() -> world.broken("A master's frame has no epoch."));
-                pause = toAgent instanceof ToAgent.Registered ? PAUSE_MIN : pause;
+                pause = toAgent instanceof ToAgent.Registered ? ExponentialBackoff.RECONNECT.first() : pause;
                 secrets.received(link, toAgent);
                 files.received(link, toAgent);
                 handle(new AgentInput.FromMaster(link.id(), epoch, toAgent));

@@ -67,6 +67,7 @@ class TaskFieldsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // Sharing is about identity.
     void shouldShareEqualFieldsBetweenTasks() throws CodecException {
         var kept = SharedTaskParts.launch(full, copy(full));
 

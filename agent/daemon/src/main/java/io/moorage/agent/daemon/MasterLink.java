@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
@@ -46,8 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 final class MasterLink implements AutoCloseable {
     static final String PATH = "/moorage/v1/agent";
-    static final Duration PAUSE_MIN = Duration.ofMillis(100);
-    static final Duration PAUSE_MAX = Duration.ofSeconds(5);
     /** After somebody answered who is no master of this cluster: that mends itself only when an operator comes. */
     static final Duration DISTRUST_PAUSE = Duration.ofMinutes(1);
 
@@ -101,7 +100,7 @@ final class MasterLink implements AutoCloseable {
     private final Random jitter;
     private @Nullable Open open;
     private Optional<Address> redirected = Optional.empty();
-    private Duration pause = PAUSE_MIN;
+    private Duration pause = ExponentialBackoff.RECONNECT.first();
     private int next;
     private long lastLinkId;
     private boolean closed;
@@ -250,7 +249,7 @@ final class MasterLink implements AutoCloseable {
         }
         redirected = Optional.of(leader);
         electedAttemptsLeft = ELECTED_ATTEMPTS_MAX;
-        pause = PAUSE_MIN;
+        pause = ExponentialBackoff.RECONNECT.first();
         dial();
     }
 
@@ -413,7 +412,7 @@ final class MasterLink implements AutoCloseable {
     private void dialLater() {
         if (!closed) {
             long millis = Math.max(1, (long) (pause.toMillis() * (0.5 + jitter.nextDouble() / 2)));
-            pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
+            pause = ExponentialBackoff.RECONNECT.after(pause);
             dialAfter(millis);
         }
     }
@@ -435,7 +434,7 @@ final class MasterLink implements AutoCloseable {
             case DELIVER -> {
                 if (frame.epoch().isPresent() && frame.message() instanceof ToAgent message) {
                     // A master that leads may still refuse this agent, such as one whose machine is down, for hours.
-                    pause = message instanceof ToAgent.Registered ? PAUSE_MIN : pause;
+                    pause = message instanceof ToAgent.Registered ? ExponentialBackoff.RECONNECT.first() : pause;
                     deliver(connection, frame.epoch().orElseThrow(), message);
                 } else {
                     drop(connection, "The master sent a frame that has no epoch or that only agents may send.");

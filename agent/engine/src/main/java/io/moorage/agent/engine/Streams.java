@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import static io.moorage.link.ExponentialBackoff.RESEND;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
  * (Mesos' status update manager). Nothing is sent before the master has registered the agent.
  */
 final class Streams {
-    static final Duration RESEND_FIRST = Duration.ofSeconds(10);
-    static final Duration RESEND_MAX = Duration.ofMinutes(10);
 
     private final Timers timers;
     private final Map<TaskKey, Duration> intervals = new HashMap<>();
@@ -55,7 +54,7 @@ final class Streams {
     void sendHead(Turn turn, Session session, TaskKey key) {
         var update = session.registered() ? update(turn, key) : List.<ToMaster.StatusUpdate>of();
         if (!update.isEmpty()) {
-            repeatAfter(turn, key, RESEND_FIRST);
+            repeatAfter(turn, key, RESEND.first());
             session.send(turn, new ToMaster.StatusUpdates(update));
         }
     }
@@ -81,7 +80,7 @@ final class Streams {
         tasks.forEach(held -> {
             update(turn, held.key()).forEach(updates::add);
             if (held.head().isPresent()) {
-                repeatAfter(turn, held.key(), RESEND_FIRST);
+                repeatAfter(turn, held.key(), RESEND.first());
             }
         });
         for (int from = 0; from < updates.size(); from += LinkProtocol.UPDATES_MAX) {
@@ -92,10 +91,10 @@ final class Streams {
 
     /** The time of {@link #sendHead} came again. */
     void resend(Turn turn, Session session, TaskKey key) {
-        var interval = intervals.getOrDefault(key, RESEND_FIRST).multipliedBy(2);
+        var interval = intervals.getOrDefault(key, RESEND.first());
         var update = session.registered() ? update(turn, key) : List.<ToMaster.StatusUpdate>of();
         if (!update.isEmpty()) {
-            repeatAfter(turn, key, interval.compareTo(RESEND_MAX) > 0 ? RESEND_MAX : interval);
+            repeatAfter(turn, key, RESEND.after(interval));
             session.send(turn, new ToMaster.StatusUpdates(update));
         }
     }

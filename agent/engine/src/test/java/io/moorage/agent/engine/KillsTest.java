@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.link.ExponentialBackoff;
 import static io.moorage.agent.engine.EngineHarness.FRAMEWORK;
 import static io.moorage.agent.engine.EngineHarness.task;
 import static io.moorage.agent.engine.EngineHarness.told;
@@ -49,7 +50,7 @@ class KillsTest {
         // when
         var first = harness.kill("t");
         var second = kill(harness, Duration.ofSeconds(1));
-        var again = harness.after(Streams.RESEND_FIRST);
+        var again = harness.after(ExponentialBackoff.RESEND.first());
         harness.exited("t", new ExitStatus.Signalled(15));
         var acknowledged = harness.acknowledge("t");
 

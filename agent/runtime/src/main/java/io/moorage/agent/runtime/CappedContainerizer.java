@@ -17,26 +17,10 @@ import java.util.Optional;
  * A runtime whose tasks have no more processors than they ask for, also while nobody else wants any, unless they name a limit of their own. What
  * was launched before keeps what it was given.
  */
-public final class CappedContainerizer implements Containerizer {
-    private final Containerizer runtime;
+public final class CappedContainerizer extends ForwardingContainerizer {
 
     public CappedContainerizer(Containerizer runtime) {
-        this.runtime = runtime;
-    }
-
-    @Override
-    public String name() {
-        return runtime.name();
-    }
-
-    @Override
-    public boolean accepts(ContainerConfig config) {
-        return runtime.accepts(config);
-    }
-
-    @Override
-    public void recover(List<ContainerConfig> known, ContainerListener listener) {
-        runtime.recover(known, listener);
+        super(runtime);
     }
 
     @Override
@@ -52,27 +36,7 @@ public final class CappedContainerizer implements Containerizer {
     }
 
     @Override
-    public void signal(ContainerId containerId, int signal) {
-        runtime.signal(containerId, signal);
-    }
-
-    @Override
-    public void remove(ContainerId containerId) {
-        runtime.remove(containerId);
-    }
-
-    @Override
-    public void close() {
-        runtime.close();
-    }
-
-    @Override
     public void grow(ContainerConfig grown, Runnable done) {
         runtime.grow(grown.withTask(capped(grown.task())), done);
-    }
-
-    @Override
-    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
-        return runtime.exec(container, pid, request);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.engine.offer;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.engine.allocation.Snapshot;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.effect.Effect.PlanJudged;
@@ -13,17 +14,15 @@ import java.util.function.LongFunction;
 
 /**
  * Whether the allocator that is not on the loop is asked, waited for, or left alone for a while because it failed. One question at a
- * time; after each failure in a row it rests twice as long, up to {@link #REST_MAX}. The loop's own.
+ * time; after each failure in a row it rests twice as long, up to a minute. The loop's own.
  */
 public final class OutsidePlans {
-    public static final Duration REST_MIN = Duration.ofSeconds(1);
-    public static final Duration REST_MAX = Duration.ofSeconds(60);
-    private static final int DOUBLINGS_MAX = 6;
+    public static final ExponentialBackoff REST = new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(60));
 
     private final Optional<Outside> outside;
     private Optional<Instant> askedAt = Optional.empty();
     private long number;
-    private int failures;
+    private Duration rest = REST.first();
     private Instant restsUntil = Instant.MIN;
     private Optional<Instant> decidedAt = Optional.empty();
     private Optional<OffersMade> offered = Optional.empty();
@@ -98,14 +97,14 @@ public final class OutsidePlans {
     }
 
     PlanJudged failed(String reason, Instant now) {
-        var rest = REST_MIN.multipliedBy(1L << Math.min(failures++, DOUBLINGS_MAX));
-        restsUntil = now.plus(rest.compareTo(REST_MAX) < 0 ? rest : REST_MAX);
+        restsUntil = now.plus(rest);
+        rest = REST.after(rest);
         return new PlanJudged(0, 0, Map.of(), Optional.of(reason));
     }
 
     /** @param made the offers that came of its plan, if any did */
     void succeeded(Instant now, Optional<OffersMade> made) {
-        failures = 0;
+        rest = REST.first();
         decidedAt = Optional.of(now);
         offered = made.or(() -> offered);
     }

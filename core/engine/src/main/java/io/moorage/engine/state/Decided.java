@@ -1,5 +1,6 @@
 package io.moorage.engine.state;
 
+import java.util.function.Consumer;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
@@ -65,48 +66,18 @@ public record Decided(
 
     /** Numbers never go back. */
     Decided withNumbers(int nextAgent, long nextFramework) {
-        return new Decided(
-                Math.max(nextAgentNumber, nextAgent),
-                Math.max(nextFrameworkNumber, nextFramework),
-                agents,
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> {
+next.nextAgentNumber = Math.max(nextAgentNumber, nextAgent);
+next.nextFrameworkNumber = Math.max(nextFrameworkNumber, nextFramework);
+});
     }
 
     Decided with(AdmittedAgent agent) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents.plus(agent.id(), agent),
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.agents = agents.plus(agent.id(), agent));
     }
 
     Decided with(DecidedFramework framework) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks.plus(framework.id(), framework),
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.frameworks = frameworks.plus(framework.id(), framework));
     }
 
     /** Of those that are over the longest ago are forgotten beyond the bound; their numbers are not given again. */
@@ -119,18 +90,7 @@ public record Decided(
                 .map(DecidedFramework::id)
                 .toList();
         var kept = frameworks.minusAll(over.subList(0, Math.max(0, over.size() - TORN_DOWN_MAX)));
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                kept,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.frameworks = kept);
     }
 
     /** Likewise of agents. One that is forgotten is refused all the same: nobody knows it. */
@@ -141,49 +101,16 @@ public record Decided(
                 .map(AdmittedAgent::id)
                 .toList();
         var kept = agents.minusAll(gone.subList(0, Math.max(0, gone.size() - GONE_MAX)));
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                kept,
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.agents = kept);
     }
 
     Decided withKillIntents(PMap<TaskKey, KillIntent> intents) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                intents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.killIntents = intents);
     }
 
     /** One that has neither put anything nor a framework is not kept: it is the same as one never heard of. */
     Decided with(PluginId id, PluginState plugin) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                killIntents,
-                plugin.equals(PluginState.EMPTY) ? plugins.minus(id) : plugins.plus(id, plugin),
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.plugins = plugin.equals(PluginState.EMPTY) ? plugins.minus(id) : plugins.plus(id, plugin));
     }
 
     public DecidedRole role(Role role) {
@@ -196,33 +123,11 @@ public record Decided(
         var changed = role.equals(DecidedRole.undecided(role.role()))
                 ? roles.minus(role.role())
                 : roles.plus(role.role(), role);
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                killIntents,
-                plugins,
-                changed,
-                maintenance,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.roles = changed);
     }
 
     Decided with(Maintenance other) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                other,
-                tokens,
-                hold,
-                secrets);
+        return copy(next -> next.maintenance = other);
     }
 
     /** Those that have expired are forgotten with the next one that is issued. */
@@ -237,18 +142,7 @@ public record Decided(
     }
 
     Decided withTokens(PMap<String, IssuedToken> others) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                others,
-                hold,
-                secrets);
+        return copy(next -> next.tokens = others);
     }
 
     /** Whether the cluster was restored from a backup and waits for an operator's confirmation. */
@@ -257,18 +151,7 @@ public record Decided(
     }
 
     Decided withHold(Optional<RestoreHold> changed) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                changed,
-                secrets);
+        return copy(next -> next.hold = changed);
     }
 
     Decided with(StoredSecret secret) {
@@ -276,17 +159,27 @@ public record Decided(
     }
 
     Decided withSecrets(PMap<SecretId, StoredSecret> others) {
-        return new Decided(
-                nextAgentNumber,
-                nextFrameworkNumber,
-                agents,
-                frameworks,
-                killIntents,
-                plugins,
-                roles,
-                maintenance,
-                tokens,
-                hold,
-                others);
+        return copy(next -> next.secrets = others);
+    }
+
+    private Decided copy(Consumer<Builder> change) {
+        var next = new Builder();
+        change.accept(next);
+        return new Decided(next.nextAgentNumber, next.nextFrameworkNumber, next.agents, next.frameworks, next.killIntents, next.plugins, next.roles, next.maintenance, next.tokens, next.hold, next.secrets);
+    }
+
+    /** A mutable copy of the components. */
+    private final class Builder {
+        int nextAgentNumber = Decided.this.nextAgentNumber;
+        long nextFrameworkNumber = Decided.this.nextFrameworkNumber;
+        PMap<AgentId, AdmittedAgent> agents = Decided.this.agents;
+        PMap<FrameworkId, DecidedFramework> frameworks = Decided.this.frameworks;
+        PMap<TaskKey, KillIntent> killIntents = Decided.this.killIntents;
+        PMap<PluginId, PluginState> plugins = Decided.this.plugins;
+        PMap<Role, DecidedRole> roles = Decided.this.roles;
+        Maintenance maintenance = Decided.this.maintenance;
+        PMap<String, IssuedToken> tokens = Decided.this.tokens;
+        Optional<RestoreHold> hold = Decided.this.hold;
+        PMap<SecretId, StoredSecret> secrets = Decided.this.secrets;
     }
 }

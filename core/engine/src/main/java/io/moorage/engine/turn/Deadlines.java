@@ -1,5 +1,6 @@
 package io.moorage.engine.turn;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.Change;
@@ -277,7 +278,7 @@ final class Deadlines {
     /** Counts from now for stored events that are in the future. */
     void begin(Instant now) {
         unreachable.move(at -> at.isAfter(now) ? now : at);
-        var latest = now.plus(OperationReminders.WAIT_MIN);
+        var latest = now.plus(ExponentialBackoff.RESEND.first());
         operations.move(at -> at.isAfter(latest) ? latest : at);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.engine.turn;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationId;
 import io.moorage.engine.command.Deadline;
@@ -19,8 +20,6 @@ import java.util.function.UnaryOperator;
  * to 10 minutes, as Mesos' agents do.
  */
 final class OperationReminders {
-    static final Duration WAIT_MIN = Duration.ofSeconds(10);
-    static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
     private final Map<Deadline.OperationStatusAgain, Reminder> reminders = new HashMap<>();
     private final TreeMap<Reminder, Deadline.OperationStatusAgain> byTime = new TreeMap<>();
@@ -45,7 +44,7 @@ final class OperationReminders {
 
     void finished(FrameworkId frameworkId, OperationId operationId, Instant at) {
         acknowledged(frameworkId, operationId);
-        remind(new Deadline.OperationStatusAgain(frameworkId, operationId), at, WAIT_MIN);
+        remind(new Deadline.OperationStatusAgain(frameworkId, operationId), at, ExponentialBackoff.RESEND.first());
     }
 
     private void remind(Deadline.OperationStatusAgain again, Instant from, Duration pause) {
@@ -85,8 +84,7 @@ final class OperationReminders {
         while (!byTime.isEmpty() && !byTime.firstKey().at().isAfter(now)) {
             var first = byTime.pollFirstEntry();
             due.add(first.getValue());
-            var longer = first.getKey().pause().multipliedBy(2);
-            remind(first.getValue(), now, longer.compareTo(WAIT_MAX) < 0 ? longer : WAIT_MAX);
+            remind(first.getValue(), now, ExponentialBackoff.RESEND.after(first.getKey().pause()));
         }
         return due;
     }

@@ -192,7 +192,7 @@ class OutsidePlansTest {
         assertThat(framework.offers()).hasSize(1);
 
         // when
-        scene.advance(OutsidePlans.REST_MIN.minusMillis(1));
+        scene.advance(OutsidePlans.REST.first().minusMillis(1));
         scene.agent("host2");
 
         // then
@@ -203,7 +203,7 @@ class OutsidePlansTest {
         scene.advance(Duration.ofMillis(1));
         scene.agent("host3");
         fail();
-        scene.advance(OutsidePlans.REST_MIN.multipliedBy(2).minusMillis(1));
+        scene.advance(OutsidePlans.REST.first().multipliedBy(2).minusMillis(1));
         scene.agent("host4");
 
         // then

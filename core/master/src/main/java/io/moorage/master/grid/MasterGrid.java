@@ -1,5 +1,6 @@
 package io.moorage.master.grid;
 
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.codec.CodecException;
 import io.moorage.engine.turn.Released;
 import io.moorage.grid.Attachment;
@@ -39,8 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MasterGrid implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MasterGrid.class);
-    private static final Duration RETRY_MIN = Duration.ofSeconds(1);
-    private static final Duration RETRY_MAX = Duration.ofSeconds(60);
+    private static final ExponentialBackoff RETRY = new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(60));
     private static final long CLOSE_SECONDS = 5;
     private static final long STATUS_SECONDS = 10;
 
@@ -63,7 +63,7 @@ public final class MasterGrid implements AutoCloseable {
     private @Nullable FollowerCopy follower;
     private long followedTerm;
     private final StallDetector stalls = new StallDetector();
-    private Duration retry = RETRY_MIN;
+    private Duration retry = RETRY.first();
     private final AtomicLong failures = new AtomicLong();
     /** Who waits for entries; a member that ends answers no more. */
     private final Set<Consumer<List<RingEntry>>> reading = new HashSet<>();
@@ -145,7 +145,7 @@ public final class MasterGrid implements AutoCloseable {
         try {
             var started = known.start(thread, why -> failed(known, why));
             member = started;
-            retry = RETRY_MIN;
+            retry = RETRY.first();
             phase = Phase.RUNNING;
             reason = "";
             LOG.info("The grid is listening on port {}.", started.listensOn());
@@ -166,8 +166,7 @@ public final class MasterGrid implements AutoCloseable {
         LOG.warn("{} Continuing without the grid; retrying in {} s.", why, retry.toSeconds());
         if (!closed) {
             var unused = thread.schedule(() -> tryStart(known), retry.toMillis(), TimeUnit.MILLISECONDS);
-            var doubled = retry.multipliedBy(2);
-            retry = doubled.compareTo(RETRY_MAX) < 0 ? doubled : RETRY_MAX;
+            retry = RETRY.after(retry);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.master.plugins;
 
 import io.moorage.hosting.process.SupervisedProcess;
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.master.server.BoundedLog;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,8 +23,7 @@ import org.slf4j.LoggerFactory;
  * standard input is open, so it cannot outlive this process. One thread starts it, keeps what it prints, and waits for its end.
  */
 final class ChildProcess {
-    static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+    static final ExponentialBackoff RESTART = new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** One that ran this long is started again as if it were the first time. */
     static final Duration STEADY = Duration.ofMinutes(1);
@@ -70,16 +70,16 @@ final class ChildProcess {
 
     private void run() {
         try {
-            var pause = PAUSE_MIN;
+            var pause = RESTART.first();
             while (!isClosed()) {
                 long since = System.nanoTime();
                 live();
                 boolean steady = System.nanoTime() - since > STEADY.toNanos();
-                pause = steady ? PAUSE_MIN : pause;
+                pause = steady ? RESTART.first() : pause;
                 if (!sleep(pause, steady)) {
                     return;
                 }
-                pause = pause.multipliedBy(2).compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : pause.multipliedBy(2);
+                pause = RESTART.after(pause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

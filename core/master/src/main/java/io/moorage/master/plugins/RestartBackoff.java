@@ -1,5 +1,6 @@
 package io.moorage.master.plugins;
 
+import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -9,19 +10,19 @@ final class RestartBackoff {
     /** After so long without a stop the next one is a first one. */
     static final Duration FORGIVEN_AFTER = Duration.ofMinutes(5);
 
-    private static final int DOUBLINGS_MAX = 6;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofSeconds(1), MAX);
 
-    private int stops;
+    private Duration wait = Duration.ZERO;
     private Instant lastStop = Instant.MIN;
 
     /** It was stopped; how long it waits. */
     Duration stopped(Instant now) {
         if (lastStop.isBefore(now.minus(FORGIVEN_AFTER))) {
-            stops = 0;
+            wait = Duration.ZERO;
+        } else {
+            wait = wait.isZero() ? BACKOFF.first() : BACKOFF.after(wait);
         }
         lastStop = now;
-        int before = stops++;
-        var wait = before == 0 ? Duration.ZERO : Duration.ofSeconds(1L << Math.min(before - 1, DOUBLINGS_MAX));
-        return wait.compareTo(MAX) < 0 ? wait : MAX;
+        return wait;
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
@@ -26,11 +27,10 @@ import org.slf4j.LoggerFactory;
  * A runtime whose launches and events pass through the agent's extensions. Each container has its own queue of steps, so
  * its events keep their order and a blocked extension call delays only that container. Signals bypass the queue.
  */
-final class IsolatingContainerizer implements Containerizer {
+final class IsolatingContainerizer extends ForwardingContainerizer {
     private static final Logger LOG = LoggerFactory.getLogger(IsolatingContainerizer.class);
     private static final int SIGKILL = 9;
 
-    private final Containerizer runtime;
     private final PluginIsolation plugins;
     private final AgentExtensions extensions;
     private final Map<ContainerId, Steps> containers = new ConcurrentHashMap<>();
@@ -46,19 +46,9 @@ final class IsolatingContainerizer implements Containerizer {
     private volatile boolean closed;
 
     IsolatingContainerizer(Containerizer runtime, PluginIsolation plugins, AgentExtensions extensions) {
-        this.runtime = runtime;
+        super(runtime);
         this.plugins = plugins;
         this.extensions = extensions;
-    }
-
-    @Override
-    public String name() {
-        return runtime.name();
-    }
-
-    @Override
-    public boolean accepts(ContainerConfig config) {
-        return runtime.accepts(config);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerId;
@@ -27,11 +28,10 @@ import org.slf4j.LoggerFactory;
  * A runtime whose containers start once what their tasks ask for lies in their sandboxes. What is killed meanwhile never starts. Orders are
  * passed on one at a time.
  */
-public final class FetchingContainerizer implements Containerizer {
+public final class FetchingContainerizer extends ForwardingContainerizer {
     private static final Logger LOG = LoggerFactory.getLogger(FetchingContainerizer.class);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
-    private final Containerizer runtime;
     private final Fetcher fetcher;
     private final HostUsers users;
     private final Duration progressInterval;
@@ -49,20 +49,10 @@ public final class FetchingContainerizer implements Containerizer {
     }
 
     FetchingContainerizer(Containerizer runtime, Fetcher fetcher, HostUsers users, Duration progressInterval) {
+        super(runtime);
         this.progressInterval = progressInterval;
-        this.runtime = runtime;
         this.fetcher = fetcher;
         this.users = users;
-    }
-
-    @Override
-    public String name() {
-        return runtime.name();
-    }
-
-    @Override
-    public boolean accepts(ContainerConfig config) {
-        return runtime.accepts(config);
     }
 
     @Override
@@ -201,15 +191,5 @@ public final class FetchingContainerizer implements Containerizer {
         fetching.values().forEach(Thread::interrupt);
         fetching.clear();
         runtime.close();
-    }
-
-    @Override
-    public void grow(ContainerConfig grown, Runnable done) {
-        runtime.grow(grown, done);
-    }
-
-    @Override
-    public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
-        return runtime.exec(container, pid, request);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.Blob;
@@ -25,10 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A runtime whose containers start once their secrets are available. A container that is killed before never starts. */
-final class SecretContainerizer implements Containerizer {
+final class SecretContainerizer extends ForwardingContainerizer {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-    private final Containerizer runtime;
     private final TaskSecrets.Source source;
     private final Map<ContainerId, ResolvedSecrets> starting;
     private final SecretFiles files;
@@ -43,21 +43,11 @@ final class SecretContainerizer implements Containerizer {
             Map<ContainerId, ResolvedSecrets> starting,
             SecretFiles files,
             HostUsers users) {
-        this.runtime = runtime;
+        super(runtime);
         this.source = source;
         this.starting = starting;
         this.files = files;
         this.users = users;
-    }
-
-    @Override
-    public String name() {
-        return runtime.name();
-    }
-
-    @Override
-    public boolean accepts(ContainerConfig config) {
-        return runtime.accepts(config);
     }
 
     @Override
@@ -165,15 +155,5 @@ final class SecretContainerizer implements Containerizer {
         waiting.values().forEach(Thread::interrupt);
         waiting.clear();
         runtime.close();
-    }
-
-    @Override
-    public void grow(ContainerConfig config, Runnable done) {
-        runtime.grow(config, done);
-    }
-
-    @Override
-    public ExecProcess exec(ContainerConfig config, long pid, ExecRequest request) throws IOException {
-        return runtime.exec(config, pid, request);
     }
 }

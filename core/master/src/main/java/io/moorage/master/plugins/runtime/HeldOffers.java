@@ -5,6 +5,7 @@ import io.moorage.api.OfferId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class HeldOffers {
 
     private final Duration held;
     private final Map<OfferId, Instant> since = new LinkedHashMap<>();
+    private final ExponentialBackoff refusals;
     private Duration refused;
 
     /** What is to be refused for the plugin. */
@@ -32,7 +34,8 @@ public final class HeldOffers {
 
     public HeldOffers(Duration held) {
         this.held = held;
-        this.refused = held.multipliedBy(REFUSED_TIMES);
+        this.refusals = new ExponentialBackoff(held.multipliedBy(REFUSED_TIMES), REFUSED_MAX);
+        this.refused = refusals.first();
     }
 
     public void told(SchedulerEvent event, Instant now) {
@@ -62,7 +65,7 @@ public final class HeldOffers {
         int before = since.size();
         forget(offers);
         if (since.size() < before) {
-            refused = held.multipliedBy(REFUSED_TIMES);
+            refused = refusals.first();
         }
     }
 
@@ -81,8 +84,7 @@ public final class HeldOffers {
             return Optional.empty();
         }
         var refusal = new Refusal(List.copyOf(overdue), refused);
-        var doubled = refused.multipliedBy(2);
-        refused = doubled.compareTo(REFUSED_MAX) < 0 ? doubled : REFUSED_MAX;
+        refused = refusals.after(refused);
         return Optional.of(refusal);
     }
 
